@@ -1,0 +1,50 @@
+package io.redisreplicaset.operator.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// The definition of the resource, as this repository ships it.
+final class CommittedCrd {
+    private CommittedCrd() {}
+
+    static JsonNode read() {
+        try {
+            return new YAMLMapper().readTree(new CommittedFile("crds/redisreplicasets.redisreplicaset.io.yaml").text());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// As an old API server would take it, or one whose rules came later.
+    static JsonNode withoutRules() {
+        JsonNode crd = read();
+        for (JsonNode parent : crd.findParents("x-kubernetes-validations")) {
+            ((ObjectNode) parent).remove("x-kubernetes-validations");
+        }
+        return crd;
+    }
+
+    static void apply(KubernetesClient client, JsonNode crd) {
+        client.resource(new ObjectMapper().convertValue(crd, CustomResourceDefinition.class))
+                .forceConflicts()
+                .serverSideApply();
+        await().atMost(OperatedSet.PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(client.resources(RedisReplicaSet.class)
+                                .inNamespace("default")
+                                .list()
+                                .getItems())
+                        .isNotNull());
+    }
+}

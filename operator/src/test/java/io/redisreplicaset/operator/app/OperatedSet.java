@@ -1,0 +1,136 @@
+package io.redisreplicaset.operator.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SpecYaml;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The set `cache` of a namespace, as its user and whoever looks at the cluster see it.
+record OperatedSet(KubernetesClient client, String namespace) {
+    static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private Resource<RedisReplicaSet> set() {
+        return client.resources(RedisReplicaSet.class).inNamespace(namespace).withName("cache");
+    }
+
+    void create(String spec) {
+        client.resource(withSpec(spec)).create();
+    }
+
+    void edit(String spec) {
+        client.resource(withSpec(spec)).update();
+    }
+
+    private RedisReplicaSet withSpec(String spec) {
+        RedisReplicaSetSpec read = SpecYaml.spec(spec);
+        RedisReplicaSet set = new RedisReplicaSet();
+        set.getMetadata().setName("cache");
+        set.getMetadata().setNamespace(namespace);
+        set.setSpec(read);
+        return set;
+    }
+
+    void awaitRunning() {
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            RedisReplicaSet set = set().get();
+            RedisReplicaSetStatus status = set.getStatus();
+            int nodes = set.getSpec().replicas();
+            assertThat(status.phase()).isEqualTo(Phase.RUNNING);
+            // A failover that is complete says that it runs, before the nodes were looked at again.
+            assertThat(status.phaseReason()).isEqualTo(nodes + " of " + nodes + " nodes serve");
+            assertThat(status.readyReplicas()).isEqualTo(nodes);
+            assertThat(status.conditions())
+                    .filteredOn(condition -> condition.type() == ConditionType.PROGRESSING)
+                    .allSatisfy(condition -> assertThat(condition.status()).isEqualTo(ConditionStatus.FALSE));
+        });
+    }
+
+    RedisReplicaSetStatus status() {
+        return set().get().getStatus();
+    }
+
+    String master() {
+        return Objects.requireNonNull(status().master(), "there is a master");
+    }
+
+    /// The one endpoint of the master's Service.
+    String leadsTo() {
+        List<EndpointSlice> slices = client.discovery()
+                .v1()
+                .endpointSlices()
+                .inNamespace(namespace)
+                .withLabel("kubernetes.io/service-name", "cache")
+                .list()
+                .getItems();
+        assertThat(slices).hasSize(1);
+        assertThat(slices.getFirst().getEndpoints()).hasSize(1);
+        return slices.getFirst().getEndpoints().getFirst().getTargetRef().getName();
+    }
+
+    Map<String, String> roles() {
+        Map<String, String> roles = new TreeMap<>();
+        for (Pod pod : client.pods().inNamespace(namespace).list().getItems()) {
+            roles.put(
+                    pod.getMetadata().getName(),
+                    String.valueOf(pod.getMetadata().getLabels().get("redisreplicaset.io/role")));
+        }
+        return roles;
+    }
+
+    Set<String> reasons() {
+        return client.v1().events().inNamespace(namespace).list().getItems().stream()
+                .map(event -> event.getReason())
+                .collect(Collectors.toSet());
+    }
+
+    /// Of every object that the operator may write.
+    Map<String, String> versions() {
+        Map<String, String> versions = new TreeMap<>();
+        Stream.concat(objects().stream(), Stream.of(set().get()))
+                .forEach(object -> versions.put(
+                        object.getKind() + "/" + object.getMetadata().getName(),
+                        object.getMetadata().getResourceVersion()));
+        return versions;
+    }
+
+    List<HasMetadata> objects() {
+        return Stream.of(
+                        client.pods().inNamespace(namespace).list().getItems(),
+                        client.services().inNamespace(namespace).list().getItems(),
+                        client.secrets().inNamespace(namespace).list().getItems(),
+                        client.serviceAccounts().inNamespace(namespace).list().getItems(),
+                        client.discovery()
+                                .v1()
+                                .endpointSlices()
+                                .inNamespace(namespace)
+                                .list()
+                                .getItems(),
+                        client.policy()
+                                .v1()
+                                .podDisruptionBudget()
+                                .inNamespace(namespace)
+                                .list()
+                                .getItems())
+                .<HasMetadata>flatMap(List::stream)
+                .toList();
+    }
+}
