@@ -229,6 +229,11 @@ public final class Client {
         return parking;
     }
 
+    /// Whether its next request waits until earlier replies have left.
+    public boolean waitsForReplies() {
+        return parking instanceof Parking.Postponed postponed && postponed.until() == Parking.Until.REPLIES_HAVE_LEFT;
+    }
+
     public boolean isParked() {
         return parking != null;
     }

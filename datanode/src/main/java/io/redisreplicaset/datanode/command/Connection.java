@@ -1,7 +1,19 @@
 package io.redisreplicaset.datanode.command;
 
+import java.util.Arrays;
+
 /// The socket of a client, as commands and the engine see it. Called on the owning thread only.
 public interface Connection {
+    /// A client whose request waits may send this much ahead before it is no longer read.
+    int MAX_BYTES_AHEAD = 1024 * 1024;
+
+    /// Bytes that are ready to leave, but may not yet. Exactly one of the two methods is called, once.
+    interface Outgoing {
+        void send();
+
+        default void discard() {}
+    }
+
     /// Why a socket is not read for now: back-pressure.
     enum StopReason {
         /// Too many replies of the client wait for a quorum.
@@ -28,6 +40,12 @@ public interface Connection {
 
     /// Queues bytes behind all that was queued before. They are copied, and leave at the end of the turn.
     void send(byte[] bytes, int offset, int length);
+
+    /// Copies bytes that are to be sent later.
+    default Outgoing prepare(byte[] bytes, int offset, int length) {
+        byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
+        return () -> send(copy, 0, length);
+    }
 
     /// Bytes queued and not yet taken by the kernel.
     long pendingBytes();

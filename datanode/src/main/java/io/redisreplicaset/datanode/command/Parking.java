@@ -9,11 +9,18 @@ public sealed interface Parking {
     /// Frees what the wait has kept. To be called once, when it is over.
     void letGo();
 
-    /// A request that arrived during a pause; it runs when the pause is over.
+    /// What a request that has not run yet waits for.
+    enum Until {
+        END_OF_TURN,
+        END_OF_PAUSE,
+        /// Earlier replies take too much memory.
+        REPLIES_HAVE_LEFT
+    }
+
+    /// A request that has not run yet.
     ///
     /// @param request as [RequestRoom#keep] returned it
-    /// @param onlyForTurn it is tried again at the end of this turn, whatever goes on
-    record ForPause(Request request, RequestRoom room, boolean onlyForTurn) implements Parking {
+    record Postponed(Request request, RequestRoom room, Until until) implements Parking {
         @Override
         public void letGo() {
             room.letGo(request);

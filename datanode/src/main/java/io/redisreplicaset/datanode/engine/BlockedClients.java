@@ -124,7 +124,7 @@ final class BlockedClients {
         core.stats().netOutputBytes += reply.length();
         core.replyGate().pass(client, reply, true, core.stream().offset(), dispatcher.burstNanos());
         if (client.isClosing()) {
-            client.connection().closeAfterFlush();
+            core.replyGate().closeAfterReplies(client);
         } else if (client.isParked()) {
             parked.add(client); // it waits for something else now, such as the end of a pause
         } else {

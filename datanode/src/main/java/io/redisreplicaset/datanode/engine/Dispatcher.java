@@ -33,6 +33,7 @@ final class Dispatcher {
     private final Expiry expiry;
     private final Admission admission;
     private final Propagation propagation;
+    private final OutputRoom outputRoom;
     private final PauseGate pause;
     private final Monitors monitors;
     private final Clock clock;
@@ -73,22 +74,22 @@ final class Dispatcher {
     private int mostOutputBytes = Integer.MAX_VALUE;
 
     Dispatcher(
+            EngineCore core,
             Node node,
             Expiry expiry,
             Admission admission,
-            Propagation propagation,
             PauseGate pause,
             Monitors monitors,
-            Clock clock,
             Client nobody) {
         this.node = node;
         this.commands = node.commands();
         this.expiry = expiry;
         this.admission = admission;
-        this.propagation = propagation;
+        this.propagation = core.propagation();
+        this.outputRoom = core.outputRoom();
         this.pause = pause;
         this.monitors = monitors;
-        this.clock = clock;
+        this.clock = core.clock();
         this.nobody = nobody;
         this.invocation = newInvocation();
         this.nested = newInvocation();
@@ -168,30 +169,21 @@ final class Dispatcher {
                 node.invalidations().begins(client);
                 replyMark = spoken.length();
             }
-            if (pause.holds(flags, nowMillis) && isHeldInPause(client, spec)) {
-                client.park(held(request, false));
-                return;
-            }
-            if (isMeanwhile && !spec.has(CommandFlag.ALLOW_BUSY)) {
-                // EXEC, too: what was queued came before the script.
-                throw node.scripts().busy();
-            }
-            boolean isParked = admission.isParked(client, flags, lastNanos);
-            if (isParked || (!isBetweenTurns && runsScript(client, flags))) {
-                client.park(held(request, !isParked));
+            Parking.Until until = postponement(client, flags);
+            if (until != null) {
+                RequestRoom room = node.clients().requestRoom();
+                client.park(new Parking.Postponed(room.keep(request), room, until));
                 return;
             }
             if (flags.isQueued()) {
                 queue(client, spec, request, spoken);
+            } else if (isMeanwhile) {
+                call(client, spec, request, spoken, invocation, false);
             } else {
-                if (isMeanwhile) {
-                    call(client, spec, request, spoken, invocation, false);
-                } else {
-                    hasChanged = false;
-                    isDeposed = false;
-                    call(client, spec, request, spoken, invocation, false);
-                    commit(client, spec, spoken, replyMark);
-                }
+                hasChanged = false;
+                isDeposed = false;
+                call(client, spec, request, spoken, invocation, false);
+                commit(client, spec, spoken, replyMark);
             }
         } catch (ErrorReply refused) {
             noteFailure(
@@ -233,12 +225,28 @@ final class Dispatcher {
         }
     }
 
-    private Parking held(Request request, boolean onlyForTurn) {
-        RequestRoom room = node.clients().requestRoom();
-        return new Parking.ForPause(room.keep(request), room, onlyForTurn);
+    /// What an admitted request has to wait for; null where it runs now.
+    ///
+    /// @throws ErrorReply a script is running
+    private Parking.@Nullable Until postponement(Client client, EffectiveFlags flags) {
+        CommandSpec spec = flags.spec();
+        if (pause.holds(flags, nowMillis) && mayWait(client, spec)) {
+            return Parking.Until.END_OF_PAUSE;
+        }
+        if (isMeanwhile && !spec.has(CommandFlag.ALLOW_BUSY)) {
+            // EXEC, too: what was queued came before the script.
+            throw node.scripts().busy();
+        }
+        if (admission.isParked(client, flags, lastNanos)) {
+            return Parking.Until.END_OF_PAUSE;
+        }
+        if (mayWait(client, spec) && !client.isRetrying() && outputRoom.postpones(client, flags.isData())) {
+            return Parking.Until.REPLIES_HAVE_LEFT;
+        }
+        return !isBetweenTurns && runsScript(client, flags) ? Parking.Until.END_OF_TURN : null;
     }
 
-    private static boolean isHeldInPause(Client client, CommandSpec spec) {
+    private static boolean mayWait(Client client, CommandSpec spec) {
         return !client.isReplica()
                 && !client.isUpstream()
                 && !spec.has(CommandFlag.NO_AUTH)

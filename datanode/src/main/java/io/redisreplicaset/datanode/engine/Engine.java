@@ -96,8 +96,7 @@ public final class Engine implements NodeControl {
         this.clientEviction = new ClientEviction(core, this::remove);
         this.admission = new Admission(parts.circumstances(), core.access(), eviction::makeRoom);
         Node node = new EngineNode(core, commands, parts, this, this::scripts);
-        this.dispatcher =
-                new Dispatcher(node, expiry, admission, core.propagation(), pause, monitors, core.clock(), nobody);
+        this.dispatcher = new Dispatcher(core, node, expiry, admission, pause, monitors, nobody);
         this.parked = new ParkedClients(core, parts, pause, admission, new ServiceOfParked(), freed);
         this.blocked = new BlockedClients(core, dispatcher, parked, freed);
         this.scripts = new Scripts(core, admission, dispatcher, parts.process(), this::serveMeanwhile);
@@ -243,9 +242,7 @@ public final class Engine implements NodeControl {
             return;
         }
         passReplies(client);
-        if (client.isClosing()) {
-            client.connection().closeAfterFlush();
-        }
+        core.replyGate().closeAfterReplies(client);
     }
 
     private final class ServiceOfParked implements ParkedClients.Service {
@@ -278,8 +275,8 @@ public final class Engine implements NodeControl {
         client.closeAfterReply();
     }
 
-    public MemoryUse memoryUse() {
-        return core.memoryUse();
+    public OutputRoom outputRoom() {
+        return core.outputRoom();
     }
 
     /// Whether what comes from upstream waits: CLIENT PAUSE holds a replica's data as it is, and so does a script.
@@ -364,7 +361,7 @@ public final class Engine implements NodeControl {
     /// Nanoseconds that the event loop may sleep if nothing arrives.
     public long maySleepNanos() {
         long now = core.clock().nanos();
-        long nanos = upkeep.hasWork() ? 0 : Math.max(0, nextTickNanos - now);
+        long nanos = upkeep.hasWork() || parked.wantTurn() ? 0 : Math.max(0, nextTickNanos - now);
         nanos = Math.min(nanos, sweeps.untilNextNanos(now));
         nanos = Math.min(nanos, blocked.nextEndNanos(now));
         for (EnginePart part : parts.all()) {
@@ -376,7 +373,7 @@ public final class Engine implements NodeControl {
     /// Ends the service to clients. Whoever waits with a command is told `error`: it was not executed. Whoever
     /// waits for a reply hears nothing: nobody knows what becomes of it. Connections that steer the node stay.
     public void dropClients(String error) {
-        parked.sendAway(client -> client.parking() instanceof Parking.ForPause, error);
+        parked.sendAway(client -> client.parking() instanceof Parking.Postponed, error);
         core.replyGate().dropAll();
         for (Client client : List.copyOf(core.clients().all())) {
             if (client.kind() == Client.Kind.NORMAL && !client.isControl() && !client.isClosing()) {

@@ -46,6 +46,7 @@ public final class EngineCore {
     private final AccessControl access;
     private final LatencyMonitor latency = new LatencyMonitor();
     private final MemoryUse memoryUse;
+    private final OutputRoom outputRoom;
     private final Functions functions;
     private final LoadProgress loadProgress = new LoadProgress();
     private final LookAhead lookAhead;
@@ -76,6 +77,8 @@ public final class EngineCore {
         this.stream = new ReplicationStream(allocator, settings.whole(Directives.REPL_BACKLOG_BYTES));
         this.propagation = new Propagation(stream);
         this.memoryUse = new MemoryUse(settings, memory, stream, clients);
+        this.outputRoom =
+                new OutputRoom(clients, replyGate, log, () -> memoryUse.shares().clientOutputBytes());
         this.functions = new Functions(clock, log, memoryUse);
         this.runId = newId();
         this.startedMillis = clock.unixMillis();
@@ -91,6 +94,10 @@ public final class EngineCore {
 
     public Settings settings() {
         return settings;
+    }
+
+    OutputRoom outputRoom() {
+        return outputRoom;
     }
 
     public Clock clock() {

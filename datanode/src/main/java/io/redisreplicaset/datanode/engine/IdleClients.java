@@ -24,7 +24,7 @@ final class IdleClients {
 
     private static boolean mayIdle(Client client) {
         return client.kind() != Client.Kind.NORMAL
-                || client.isParked()
+                || (client.isParked() && !client.waitsForReplies())
                 || client.isStatusWatcher()
                 || client.subscriptions().count() > 0;
     }

@@ -24,9 +24,14 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// However large the heap was chosen, the data gets something.
     private static final int LEAST_PART = 8;
 
-    /// All that may wait for clients that do not read, for replicas, or in the backlog.
+    /// All that may wait for replicas, or in the backlog.
     public long outputBytes() {
         return bufferBytes == 0 ? Long.MAX_VALUE : bufferBytes / 2;
+    }
+
+    /// All that may wait for clients. With [#outputBytes] it leaves an eighth of the buffers for the allocator's holes.
+    long clientOutputBytes() {
+        return bufferBytes == 0 ? Long.MAX_VALUE : bufferBytes / 8 * 3;
     }
 
     /// The largest value that may come in or go out: it passes the heap and the buffers whole.
@@ -36,7 +41,7 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
 
     /// The largest reply: it is made on the heap and sent from the buffers.
     public int replyBytes() {
-        long most = bufferBytes == 0 ? Integer.MAX_VALUE : Math.min(heapBytes / 3, bufferBytes / 2);
+        long most = bufferBytes == 0 ? Integer.MAX_VALUE : Math.min(heapBytes, bufferBytes) / 3;
         return (int) Math.min(MOST_REPLY_BYTES, most);
     }
 

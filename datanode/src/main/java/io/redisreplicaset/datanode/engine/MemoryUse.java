@@ -20,7 +20,7 @@ public final class MemoryUse {
     private MemoryShares shares = new MemoryShares(0, 0, 0);
     private long maxBytes;
     private long clientBytes;
-    private long outputBytes;
+
     private long peakBytes;
     private final long startupBytes;
 
@@ -81,11 +81,6 @@ public final class MemoryUse {
     /// What clients take: their buffers, the transactions that wait, and the names that are kept for them.
     long clientBytes() {
         return clientBytes;
-    }
-
-    /// What clients are sent and have not taken, as of the last tick.
-    public long outputBytes() {
-        return outputBytes;
     }
 
     /// A client's buffers have another size, or it is gone.
@@ -149,13 +144,6 @@ public final class MemoryUse {
     /// To be called now and then, when all connections have been sent what they take.
     void sample() {
         recountClients();
-        long waiting = 0;
-        for (Client client : clients.all()) {
-            if (!client.isReplica()) {
-                waiting += client.connection().pendingBytes() + client.heldBytes();
-            }
-        }
-        outputBytes = waiting;
         notePeak();
     }
 }

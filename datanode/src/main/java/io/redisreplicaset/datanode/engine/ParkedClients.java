@@ -67,8 +67,13 @@ final class ParkedClients {
         for (Client client : List.copyOf(clients)) {
             switch (client.parking()) {
                 case null -> clients.remove(client);
-                case Parking.ForPause(Request request, var _, boolean onlyForTurn) -> {
-                    if (onlyForTurn || !(pause.isPaused(nowMillis) || admission.parks(nowNanos))) {
+                case Parking.Postponed(Request request, var _, Parking.Until until) -> {
+                    boolean isDue = switch (until) {
+                        case END_OF_TURN -> true;
+                        case END_OF_PAUSE -> !pause.isPaused(nowMillis) && !admission.parks(nowNanos);
+                        case REPLIES_HAVE_LEFT -> mayGoOn(client);
+                    };
+                    if (isDue) {
                         retry(client, request);
                     }
                 }
@@ -88,6 +93,20 @@ final class ParkedClients {
                 case Parking.ForKeys _ -> throw new IllegalStateException("it waits among the blocked clients");
             }
         }
+    }
+
+    /// Whether replies have left since [#serve] for which a request waits: nothing else would wake the loop.
+    boolean wantTurn() {
+        for (Client client : clients) {
+            if (client.waitsForReplies() && mayGoOn(client)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean mayGoOn(Client client) {
+        return !client.isClosing() && !core.outputRoom().postpones(client, true);
     }
 
     private void retry(Client client, Request request) {
@@ -162,8 +181,7 @@ final class ParkedClients {
         letGo(client);
         client.closeAfterReply();
         if (client.heldBytes() > 0) {
-            core.replyGate().forget(client);
-            client.connection().close();
+            core.replyGate().drop(client);
             return;
         }
         RespWriter lastWords = new RespWriter(128);

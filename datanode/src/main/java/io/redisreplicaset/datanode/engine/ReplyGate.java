@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.Connection.Outgoing;
 import io.redisreplicaset.datanode.command.Connection.StopReason;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 
 /// Holds replies back until a quorum has what they tell of.
@@ -14,7 +14,10 @@ import java.util.Deque;
 /// whoever is at its head is released first.
 public final class ReplyGate {
     /// Replies that one client may have in the queue before its requests are no longer read.
-    private static final long MAX_HELD_BYTES_A_CLIENT = 1024 * 1024;
+    static final long MAX_HELD_BYTES_A_CLIENT = 1024 * 1024;
+
+    /// What the objects take that keep a reply in a queue.
+    private static final int ENTRY_BYTES = 192;
 
     /// Held replies and messages of one client before it is cut off: the hard limit that Redis has for subscribers.
     private static final long MAX_DELIVERED_BYTES_A_CLIENT = 32L * 1024 * 1024;
@@ -24,18 +27,10 @@ public final class ReplyGate {
                             + " connection and not answered is unknown\r\n")
                     .getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
-    private record Held(Client client, Bytes reply, long offset, long deadlineNanos) {}
-
-    /// A reply with memory of its own.
-    private static final class Bytes {
-        final byte[] content;
-
-        Bytes(byte[] content) {
-            this.content = content;
-        }
-    }
+    private record Held(Client client, Outgoing reply, long bytes, long offset, long deadlineNanos) {}
 
     private final Deque<Held> queue = new ArrayDeque<>();
+    private long heldBytes;
     private boolean isOn;
     private long committedOffset;
     private long timeoutNanos;
@@ -56,6 +51,16 @@ public final class ReplyGate {
         timeoutNanos = millis * 1_000_000;
     }
 
+    /// What a reply takes while it waits.
+    static long costOf(int replyBytes) {
+        return (long) replyBytes + ENTRY_BYTES;
+    }
+
+    /// What the held replies of all clients take.
+    long heldBytes() {
+        return heldBytes;
+    }
+
     int heldReplies() {
         return queue.size();
     }
@@ -72,7 +77,7 @@ public final class ReplyGate {
             client.connection().send(replies.buffer(), 0, replies.length());
             return;
         }
-        hold(client, replies.toBytes(), offset, nowNanos + timeoutNanos);
+        hold(client, replies.buffer(), 0, replies.length(), offset, nowNanos + timeoutNanos);
         if (client.heldBytes() > MAX_HELD_BYTES_A_CLIENT) {
             client.connection().readMore(false, StopReason.HELD_REPLIES);
         }
@@ -85,17 +90,26 @@ public final class ReplyGate {
             return;
         }
         if (client.heldBytes() + length > MAX_DELIVERED_BYTES_A_CLIENT) {
-            forget(client);
-            client.connection().close();
+            drop(client);
             return;
         }
         Held last = queue.getLast();
-        hold(client, Arrays.copyOfRange(bytes, offset, offset + length), last.offset, last.deadlineNanos);
+        hold(client, bytes, offset, length, last.offset, last.deadlineNanos);
     }
 
-    private void hold(Client client, byte[] content, long offset, long deadlineNanos) {
-        queue.addLast(new Held(client, new Bytes(content), offset, deadlineNanos));
-        client.addHeldBytes(content.length);
+    private void hold(Client client, byte[] bytes, int from, int length, long offset, long deadlineNanos) {
+        Outgoing reply = client.connection().prepare(bytes, from, length);
+        Held held = new Held(client, reply, costOf(length), offset, deadlineNanos);
+        queue.addLast(held);
+        client.addHeldBytes(held.bytes);
+        heldBytes += held.bytes;
+    }
+
+    /// Closes the connection of a client that has had its last request run, as soon as none of its replies is held.
+    void closeAfterReplies(Client client) {
+        if (client.isClosing() && client.heldBytes() == 0) {
+            client.connection().closeAfterFlush();
+        }
     }
 
     /// A quorum has the history up to `offset`.
@@ -108,14 +122,16 @@ public final class ReplyGate {
         for (Held first = queue.peekFirst(); first != null && first.offset <= offset; first = queue.peekFirst()) {
             queue.removeFirst();
             free(first);
-            first.client.connection().send(first.reply.content, 0, first.reply.content.length);
+            first.reply.send();
+            closeAfterReplies(first.client);
         }
     }
 
-    private static void free(Held held) {
+    private void free(Held held) {
         Client client = held.client;
         boolean wasFull = client.heldBytes() > MAX_HELD_BYTES_A_CLIENT;
-        client.addHeldBytes(-held.reply.content.length);
+        client.addHeldBytes(-held.bytes);
+        heldBytes -= held.bytes;
         if (wasFull && client.heldBytes() <= MAX_HELD_BYTES_A_CLIENT) {
             client.connection().readMore(true, StopReason.HELD_REPLIES);
         }
@@ -128,8 +144,8 @@ public final class ReplyGate {
                 first != null && nowNanos - first.deadlineNanos > 0;
                 first = queue.peekFirst()) {
             Client client = first.client;
-            queue.removeIf(held -> held.client.equals(client));
-            client.addHeldBytes(-client.heldBytes());
+            forget(client);
+            client.closeAfterReply();
             client.connection().send(NO_QUORUM, 0, NO_QUORUM.length);
             client.connection().closeAfterFlush();
         }
@@ -138,17 +154,24 @@ public final class ReplyGate {
     /// Forgets the replies of a client that is gone.
     void forget(Client client) {
         if (client.heldBytes() > 0) {
+            queue.stream().filter(held -> held.client.equals(client)).forEach(held -> held.reply.discard());
             queue.removeIf(held -> held.client.equals(client));
+            heldBytes -= client.heldBytes();
             client.addHeldBytes(-client.heldBytes());
         }
+    }
+
+    /// Closes a client's connection now, without the replies that are held for it.
+    void drop(Client client) {
+        forget(client);
+        client.closeAfterReply();
+        client.connection().close();
     }
 
     /// Drops all held replies with their connections: this node is deposed, and can't say what became of the writes.
     void dropAll() {
         while (!queue.isEmpty()) {
-            Client client = queue.getFirst().client;
-            forget(client);
-            client.connection().close();
+            drop(queue.getFirst().client);
         }
     }
 }

@@ -38,6 +38,7 @@
 /// | [Propagation] | what commands changed, as bytes of the history |
 /// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
 /// | [ReplyGate] | holds replies back until a quorum has what they tell of |
+/// | [OutputRoom] | what replies may take until they have left: who is slowed down, who is closed |
 /// | [SetMembership] | what replication asks and tells the set's membership |
 /// | [UnappliedCommand] | a command of the history that failed here |
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -15,7 +16,9 @@ import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One client's connection: finds requests in what arrives, lets the engine run them, and writes what it is given.
@@ -23,8 +26,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     /// A request that tells of so much gets a buffer for all of it at once; that of a larger one grows as it arrives.
     private static final int BELIEVED_BYTES = 4 * 1024 * 1024;
 
-    /// A parked client may send this much ahead before it is no longer read.
-    private static final int MAX_BYTES_AHEAD = 1024 * 1024;
+    /// A larger reply is copied into several buffers: those leave no holes, and each is free as soon as it has left.
+    private static final int PIECE_BYTES = 256 * 1024;
 
     private final Engine engine;
     private final OwnerLoop owner;
@@ -74,7 +77,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             int count = bytes.readableBytes();
             engine.stats().netInputBytes += count;
             engine.stats().readsProcessed++;
-            if (client == null || isClosing) {
+            if (client == null || isClosing || client.isClosing()) {
                 return;
             }
             isReading = true;
@@ -120,7 +123,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
                 goesOn = parser.parse(buffer, at, to);
                 if (goesOn) {
                     at += parser.consumed();
-                    goesOn = engine.run(itsClient, parser.request());
+                    goesOn = engine.run(itsClient, parser.request()) && !isClosing;
                 }
             }
         } catch (RespProtocolException broken) {
@@ -236,21 +239,57 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public void send(byte[] bytes, int offset, int length) {
-        ChannelHandlerContext ctx = context;
-        if (ctx == null || length == 0) {
-            return;
+        makeRoom(length);
+        for (int done = 0; done < length && !isClosing; done += PIECE_BYTES) {
+            write(piece(bytes, offset + done, length - done));
         }
-        ByteBuf copy;
+    }
+
+    @Override
+    public Outgoing prepare(byte[] bytes, int offset, int length) {
+        makeRoom(length);
+        List<ByteBuf> pieces = new ArrayList<>(Math.ceilDiv(length, PIECE_BYTES));
+        for (int done = 0; done < length && !isClosing; done += PIECE_BYTES) {
+            pieces.add(piece(bytes, offset + done, length - done));
+        }
+        return new Outgoing() {
+            @Override
+            public void send() {
+                pieces.forEach(ClientSession.this::write);
+            }
+
+            @Override
+            public void discard() {
+                pieces.forEach(ByteBuf::release);
+            }
+        };
+    }
+
+    private void makeRoom(int length) {
+        if (client != null && !isClosing) {
+            engine.outputRoom().makeRoom(client, length);
+        }
+    }
+
+    /// A copy of the first piece of these bytes. Where there is no buffer for it, the connection is closed.
+    private ByteBuf piece(byte[] bytes, int offset, int length) {
+        int size = Math.min(length, PIECE_BYTES);
         try {
-            copy = ctx.alloc().directBuffer(length, length);
+            return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
         } catch (OutOfMemoryError full) {
             engine.log("Closing client addr=" + remoteAddress + ": there is no room for a reply of " + length
                     + " bytes: " + full.getMessage());
             close();
+            return Unpooled.EMPTY_BUFFER;
+        }
+    }
+
+    private void write(ByteBuf piece) {
+        if (isClosing) {
+            piece.release();
             return;
         }
-        copy.writeBytes(bytes, offset, length);
-        ChannelActions.write(ctx, copy);
+        ChannelActions.write(context(), piece);
         if (!isReading) {
             markUnflushed();
         }

@@ -6,13 +6,10 @@ import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.engine.Engine;
 import org.jspecify.annotations.Nullable;
 
-/// `client-output-buffer-limit`, and the memory that there is: a client that does not read must not cost it all.
+/// `client-output-buffer-limit`: closes a client that leaves more unread than it may.
 final class OutputGuard {
     /// Below this nothing is worth a look. In Redis, too, a reply of this size is not counted.
     private static final long CHECK_FROM_BYTES = 16 * 1024;
-
-    /// A client that waits for this part of all that may wait is one of those with the most.
-    private static final int LARGE_PART = 16;
 
     private final Engine engine;
     private long aboveSoftSinceNanos;
@@ -30,18 +27,11 @@ final class OutputGuard {
             return;
         }
         OutputLimits.Limit limit = client.outputLimit(engine.settings().get(Directives.OUTPUT_LIMITS));
-        if (isOver(limit, pending) || isOverMemory(pending)) {
+        if (isOver(limit, pending)) {
             engine.log("Client id=" + client.id() + " addr=" + session.remoteAddress()
-                    + " scheduled to be closed ASAP for overcoming" + " of output buffer limits.");
+                    + " scheduled to be closed ASAP for overcoming of output buffer limits.");
             session.close();
         }
-    }
-
-    /// Where all clients together are too much, those with the most go.
-    private boolean isOverMemory(long pending) {
-        long most = engine.memoryUse().shares().outputBytes();
-        return pending > most
-                || (pending > most / LARGE_PART && engine.memoryUse().outputBytes() > most);
     }
 
     private boolean isOver(OutputLimits.Limit limit, long pending) {

@@ -14,11 +14,19 @@ final class MemberSet implements AutoCloseable {
 
     private final List<Member> members = new ArrayList<>();
 
-    private MemberSet() {}
+    private final List<String> jvmOptions;
+
+    private MemberSet(List<String> jvmOptions) {
+        this.jvmOptions = jvmOptions;
+    }
 
     /// Starts nodes `kv-0`, `kv-1`, … that know of one another, and have no master yet.
     static MemberSet start(Path folder, int count, String... directives) throws IOException {
-        MemberSet set = new MemberSet();
+        return start(folder, count, List.of(), directives);
+    }
+
+    static MemberSet start(Path folder, int count, List<String> jvmOptions, String... directives) throws IOException {
+        MemberSet set = new MemberSet(jvmOptions);
         for (int i = 0; i < count; i++) {
             set.members.add(set.startNode(folder, "kv-" + i, directives));
         }
@@ -44,7 +52,11 @@ final class MemberSet implements AutoCloseable {
                 "3600"));
         all.addAll(List.of(directives));
         return Member.start(
-                SET_ID, name, Wish.in(own, all.toArray(String[]::new)).loggingTo(folder));
+                SET_ID,
+                name,
+                Wish.in(own, all.toArray(String[]::new))
+                        .withJvmOptions(jvmOptions.toArray(String[]::new))
+                        .loggingTo(folder));
     }
 
     /// One more node, which the others are told of.

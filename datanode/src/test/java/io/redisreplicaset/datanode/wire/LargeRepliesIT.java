@@ -1,0 +1,87 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Clients ask the master of a set of the smallest pods for far more than its heap and buffers hold.
+final class LargeRepliesIT {
+    private static final String VALUE = "x".repeat(1 << 20);
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private MemberSet smallSet(String durability) throws IOException {
+        MemberSet set = MemberSet.start(
+                folder,
+                2,
+                List.of("-Xmx48m", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError"),
+                "--replicaset-durability",
+                durability,
+                "--replicaset-quorum-timeout",
+                "30000",
+                "--replicaset-isolation",
+                "keep-writing");
+        set.elect(1, 0);
+        set.awaitSynced(0);
+        try (Wire writer = set.node(0).client()) {
+            assertThat(writer.say("SET", "large", VALUE)).isEqualTo("OK");
+        }
+        return set;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"async", "quorum"})
+    void a_pipeline_of_large_reads_is_answered_whole(String durability) throws IOException {
+        try (MemberSet set = smallSet(durability);
+                Wire client = set.node(0).client()) {
+            client.sendText("INCR n\r\nGET large\r\n".repeat(100));
+
+            for (int i = 1; i <= 100; i++) {
+                assertThat(client.readText()).endsWith(Integer.toString(i));
+                assertThat(client.readText().length()).isEqualTo(VALUE.length());
+            }
+        }
+    }
+
+    @Test
+    void clients_that_do_not_read_are_closed_before_the_buffers_are_full() throws IOException {
+        List<Wire> deaf = new ArrayList<>();
+        try (MemberSet set = smallSet("quorum");
+                Wire writer = set.node(0).client()) {
+            for (int i = 0; i < 60; i++) {
+                deaf.add(set.node(0).client());
+                assertThat(deaf.getLast().say("PING")).isEqualTo("PONG");
+            }
+
+            deaf.forEach(client -> client.sendText("GET large\r\n".repeat(12)));
+
+            NodeProcess master = set.node(0).process();
+            master.awaitLog("overcoming of output buffer limits");
+            assertThat(writer.say("SET", "other", VALUE)).isEqualTo("OK");
+            assertThat(master.log()).doesNotContain("no room for a reply");
+        } finally {
+            deaf.forEach(Wire::close);
+        }
+    }
+
+    @Test
+    void quit_in_a_pipeline_waits_for_the_replies_before_it() throws IOException {
+        try (MemberSet set = smallSet("quorum");
+                Wire client = set.node(0).client()) {
+            client.sendText("SET key value\r\nQUIT\r\n");
+
+            assertThat(client.readText()).isEqualTo("OK");
+            assertThat(client.readText()).isEqualTo("OK");
+            assertThat(client.isClosedWithin(Server.PATIENCE)).isTrue();
+        }
+    }
+}
