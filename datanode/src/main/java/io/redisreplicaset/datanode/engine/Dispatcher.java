@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandSpec;
-import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.EffectiveFlags;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -17,7 +16,6 @@ import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +24,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The order of the checks is Redis's, since clients tell situations apart by which error they get.
 final class Dispatcher {
-    private static final int MAX_ECHOED_BYTES = 128;
 
     private final Node node;
-    private final CommandTable commands;
+    private final CommandLookup lookup;
     private final Expiry expiry;
     private final Admission admission;
     private final Propagation propagation;
@@ -82,7 +79,7 @@ final class Dispatcher {
             Monitors monitors,
             Client nobody) {
         this.node = node;
-        this.commands = node.commands();
+        this.lookup = new CommandLookup(node);
         this.expiry = expiry;
         this.admission = admission;
         this.propagation = core.propagation();
@@ -158,7 +155,7 @@ final class Dispatcher {
         int replyMark = spoken.length();
         CommandSpec spec = null;
         try {
-            spec = find(client, request);
+            spec = lookup.find(client, request);
             if (!spec.takes(request.count())) {
                 throw ErrorReply.wrongArity(spec.name());
             }
@@ -186,8 +183,7 @@ final class Dispatcher {
                 commit(client, spec, spoken, replyMark);
             }
         } catch (ErrorReply refused) {
-            noteFailure(
-                    client, spec == null ? shortened(request.text(0), MAX_ECHOED_BYTES) : spec.name(), refused.text());
+            noteFailure(client, spec == null ? CommandLookup.nameIn(request) : spec.name(), refused.text());
             refuse(client, spec, refused, spoken, replyMark);
         }
         if (!isMuted && client.replyMode() != Client.ReplyMode.ON) {
@@ -323,13 +319,8 @@ final class Dispatcher {
         }
     }
 
-    /// The command or subcommand that a request of a script names; null where there is none.
-    @Nullable
-    CommandSpec known(Request request) {
-        CommandSpec spec = commands.find(request);
-        return spec == null || spec.subcommands().isEmpty() || request.count() == 1
-                ? spec
-                : spec.subcommand(request.text(1));
+    CommandLookup lookup() {
+        return lookup;
     }
 
     /// Runs a command of a script. Its time is also that of the script.
@@ -342,53 +333,6 @@ final class Dispatcher {
         if (reply.length() == mark) {
             reply.nil();
         }
-    }
-
-    private CommandSpec find(Client client, Request request) {
-        CommandSpec spec = client.isUpstream() ? commands.findInHistory(request) : commands.find(request);
-        if (spec == null) {
-            if (request.is(0, "post") || request.is(0, "host:")) {
-                turnAwayBrowser(client);
-            }
-            throw unknownCommand(request);
-        }
-        if (!spec.subcommands().isEmpty() && request.count() > 1) {
-            CommandSpec sub = spec.subcommand(request.text(1));
-            if (sub == null) {
-                throw ErrorReply.unknownSubcommand(
-                        shortened(request.text(1), MAX_ECHOED_BYTES),
-                        spec.name().toUpperCase(Locale.ROOT));
-            }
-            spec = sub;
-        }
-        return spec;
-    }
-
-    /// A browser was made to send commands in the body of an HTTP request. Nothing of it may be run.
-    private void turnAwayBrowser(Client client) {
-        node.control()
-                .log("An HTTP request was sent to this port by "
-                        + client.connection().remoteAddress()
-                        + ": somebody may be trying to send commands by way of a browser. The connection is closed");
-        client.closeAfterReply();
-        client.connection().close();
-    }
-
-    private static ErrorReply unknownCommand(Request request) {
-        StringBuilder arguments = new StringBuilder();
-        for (int i = 1; i < request.count() && arguments.length() < MAX_ECHOED_BYTES; i++) {
-            String shown = shortened(request.text(i), MAX_ECHOED_BYTES - arguments.length());
-            arguments.append('\'').append(shown).append("' ");
-        }
-        return new ErrorReply("ERR unknown command '" + shortened(request.text(0), MAX_ECHOED_BYTES)
-                + "', with args beginning with: " + arguments);
-    }
-
-    /// At most so many characters, and none behind a NUL: as C prints text.
-    private static String shortened(String text, int most) {
-        int nul = text.indexOf(0);
-        int end = Math.min(nul < 0 ? text.length() : nul, most);
-        return text.substring(0, end);
     }
 
     private void call(

@@ -86,7 +86,7 @@ final class ScriptRun implements ScriptHost {
 
     @Override
     public void call(Request request, RespWriter reply) {
-        CommandSpec spec = dispatcher.known(request);
+        CommandSpec spec = dispatcher.lookup().known(request);
         if (spec == null) {
             throw refused("ERR Unknown Redis command called from script");
         }
@@ -156,7 +156,7 @@ final class ScriptRun implements ScriptHost {
 
     @Override
     public boolean mayRun(Request request) {
-        @Nullable CommandSpec spec = dispatcher.known(request);
+        @Nullable CommandSpec spec = dispatcher.lookup().known(request);
         if (spec == null) {
             throw new ScriptFailure("ERR Invalid command passed to redis.acl_check_cmd()");
         }

@@ -1,0 +1,86 @@
+package io.redisreplicaset.datanode.engine;
+
+import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Node;
+import io.redisreplicaset.datanode.resp.Request;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Which command a request names, and what its client is told where it names none.
+final class CommandLookup {
+    private static final int MAX_ECHOED_BYTES = 128;
+
+    private final Node node;
+    private final CommandTable commands;
+
+    CommandLookup(Node node) {
+        this.node = node;
+        this.commands = node.commands();
+    }
+
+    /// The first word of a request, short enough for a message.
+    static String nameIn(Request request) {
+        return shortened(request.text(0), MAX_ECHOED_BYTES);
+    }
+
+    /// The command or subcommand that a request of a script names; null where there is none.
+    @Nullable
+    CommandSpec known(Request request) {
+        CommandSpec spec = commands.find(request);
+        return spec == null || spec.subcommands().isEmpty() || request.count() == 1
+                ? spec
+                : spec.subcommand(request.text(1));
+    }
+
+    /// The command or subcommand that a request of a client names.
+    ///
+    /// @throws ErrorReply there is none
+    CommandSpec find(Client client, Request request) {
+        CommandSpec spec = client.isUpstream() ? commands.findInHistory(request) : commands.find(request);
+        if (spec == null) {
+            if (request.is(0, "post") || request.is(0, "host:")) {
+                turnAwayBrowser(client);
+            }
+            throw unknownCommand(request);
+        }
+        if (!spec.subcommands().isEmpty() && request.count() > 1) {
+            CommandSpec sub = spec.subcommand(request.text(1));
+            if (sub == null) {
+                throw ErrorReply.unknownSubcommand(
+                        shortened(request.text(1), MAX_ECHOED_BYTES),
+                        spec.name().toUpperCase(Locale.ROOT));
+            }
+            spec = sub;
+        }
+        return spec;
+    }
+
+    /// A browser was made to send commands in the body of an HTTP request. Nothing of it may be run.
+    private void turnAwayBrowser(Client client) {
+        node.control()
+                .log("An HTTP request was sent to this port by "
+                        + client.connection().remoteAddress()
+                        + ": somebody may be trying to send commands by way of a browser. The connection is closed");
+        client.closeAfterReply();
+        client.connection().close();
+    }
+
+    private static ErrorReply unknownCommand(Request request) {
+        StringBuilder arguments = new StringBuilder();
+        for (int i = 1; i < request.count() && arguments.length() < MAX_ECHOED_BYTES; i++) {
+            String shown = shortened(request.text(i), MAX_ECHOED_BYTES - arguments.length());
+            arguments.append('\'').append(shown).append("' ");
+        }
+        return new ErrorReply("ERR unknown command '" + nameIn(request) + "', with args beginning with: " + arguments);
+    }
+
+    /// At most so many characters, and none behind a NUL: as C prints text.
+    private static String shortened(String text, int most) {
+        int nul = text.indexOf(0);
+        int end = Math.min(nul < 0 ? text.length() : nul, most);
+        return text.substring(0, end);
+    }
+}
