@@ -25,6 +25,7 @@ public final class NodeStats {
     public long readsProcessed;
     public long writesProcessed;
     public long expiryNanos;
+    public long longestTurnNanos;
 
     /// Sweeps for expired keys that ended before they were through, since their time was over.
     public long expirySweepsCut;
@@ -112,6 +113,7 @@ public final class NodeStats {
         readsProcessed = 0;
         writesProcessed = 0;
         expiryNanos = 0;
+        longestTurnNanos = 0;
         expirySweepsCut = 0;
         expiredShare = 0;
         payloadsChecked = 0;

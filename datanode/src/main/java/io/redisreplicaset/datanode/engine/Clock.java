@@ -7,4 +7,10 @@ public interface Clock {
 
     /// The monotonic clock: for everything that waits or measures. Also runs while the process is stopped.
     long nanos();
+
+    /// How long the owner's thread has been ready to run without getting a processor, in all; 0 where the system does
+    /// not tell. Costs a system call.
+    default long processorWaitNanos() {
+        return 0;
+    }
 }

@@ -54,6 +54,7 @@ public final class Engine implements NodeControl {
     private final BlockedClients blocked;
     private final InfoReport info;
     private final MemoryUpkeep upkeep;
+    private final TurnTimer turn;
     private long nextTickNanos;
     private boolean pausesTicks;
     private boolean wantsSample;
@@ -84,6 +85,7 @@ public final class Engine implements NodeControl {
         this.replies = newReplies();
         this.parts = parts;
         this.upkeep = new MemoryUpkeep(core);
+        this.turn = new TurnTimer(core.clock(), core.stats());
         this.limit = new ConnectionLimit(core, parts.membership().isMember());
         this.monitors = new Monitors(core.clients());
         // While writes are held, the history stands still: nothing is deleted either.
@@ -179,6 +181,7 @@ public final class Engine implements NodeControl {
     /// Begins to run the requests that one client has sent at once.
     public void beginBurst(Client client) {
         dispatcher.beginBurst();
+        turn.begin(dispatcher.burstNanos());
         dispatcher.mostOutput(client.outputLimit(core.settings().get(Directives.OUTPUT_LIMITS))
                 .hardBytes());
         replies.clear();
@@ -287,6 +290,7 @@ public final class Engine implements NodeControl {
     /// Begins to run what has come from upstream at once.
     public void beginUpstreamBurst() {
         dispatcher.beginBurst();
+        turn.begin(dispatcher.burstNanos());
     }
 
     /// Runs a command of the history that comes from upstream. What it replies goes nowhere.
@@ -309,6 +313,7 @@ public final class Engine implements NodeControl {
     public void endOfTurn() {
         dispatcher.betweenTurns(true);
         long now = core.clock().nanos();
+        turn.begin(now);
         if (now - nextTickNanos >= 0) {
             nextTickNanos = now + 1_000_000_000L / core.settings().whole(Directives.HZ);
             tick(now);
@@ -335,6 +340,7 @@ public final class Engine implements NodeControl {
             core.memoryUse().sample();
         }
         clientEviction.keepWithinLimit();
+        turn.end();
     }
 
     private void tick(long nowNanos) {

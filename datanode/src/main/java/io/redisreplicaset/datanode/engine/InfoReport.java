@@ -261,6 +261,7 @@ public final class InfoReport {
                 .add("unexpected_error_replies", stats.unexpectedErrorReplies)
                 .add("total_reads_processed", stats.readsProcessed)
                 .add("total_writes_processed", stats.writesProcessed)
+                .add("eventloop_longest_turn_usec", stats.longestTurnNanos / 1000)
                 .add("held_replies", core.replyGate().heldReplies());
         ALWAYS_ZERO.forEach(name -> lines.add(name, 0));
     }

@@ -56,7 +56,7 @@
 /// | [InfoReport], `MemoryLines`, [InfoSource] | INFO, and who adds lines to it |
 /// | [MemoryRoom] | how much memory there is for data that come all at once |
 /// | [LoadProgress] | how far a snapshot is that is being loaded |
-/// | [Rates], [ProcessorTime] | speeds and processor time, for INFO |
+/// | [Rates], [ProcessorTime], `TurnTimer` | speeds, processor time and the longest turn, for INFO |
 /// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | ports: time, log lines, the process |
 @NullMarked
 package io.redisreplicaset.datanode.engine;
