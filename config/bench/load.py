@@ -1,8 +1,14 @@
 """Runs redis-benchmark against two servers in turn, and compares what it reports."""
+import concurrent.futures
+import random
 import re
 import statistics
 import subprocess
+import time
 import typing
+
+from resp import Connection, frame
+from servers import RANDOM
 
 PERCENTILE = re.compile(r"([\d.]+)% <= ([\d.]+) milliseconds")
 SUMMARY = re.compile(r"throughput summary: ([\d.]+) requests.*?p50 +p95 +p99 +max\n([\d. ]+)", re.DOTALL)
@@ -31,6 +37,32 @@ def benchmark(server, command, keys, clients, pipeline, requests):
     p999 = next(float(millis) for percent, millis in PERCENTILE.findall(report) if float(percent) >= 99.9)
     work = (server.processor_seconds() - before) * 1e6 / requests
     return Load(float(rate), work, p50, p99, p999, longest)
+
+
+def paced(server, command, keys, clients, rate, meanwhile):
+    """So many requests a second for as long as `meanwhile` runs, which redis-benchmark can't do. In each round every
+    client sends one request; a wait is that for a whole round. The command's reply must be one short line."""
+    links = [Connection(server.port, timeout=None) for _ in range(clients)]
+    request = frame(command).replace(RANDOM.encode(), b"%012d")
+    waits = []
+    before, began = server.processor_seconds(), time.monotonic()
+    with concurrent.futures.ThreadPoolExecutor() as threads:
+        running = threads.submit(meanwhile)
+        while not waits or not running.done():
+            time.sleep(max(0.0, began + len(waits) * clients / rate - time.monotonic()))
+            sent = time.monotonic()
+            for link in links:
+                link.socket.send(request % int(random.random() * keys))
+            for link in links:
+                link.socket.recv(64)
+            waits.append((time.monotonic() - sent) * 1000)
+        running.result()
+    requests, seconds = len(waits) * clients, time.monotonic() - began
+    for link in links:
+        link.close()
+    waits.sort()
+    return Load(requests / seconds, (server.processor_seconds() - before) * 1e6 / requests,
+                *(waits[int(len(waits) * part)] for part in (0.5, 0.99, 0.999)), waits[-1])
 
 
 class Comparison(typing.NamedTuple):

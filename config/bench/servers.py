@@ -1,5 +1,6 @@
 """What the benchmarks share: a server of ours or of Redis on loopback, and a replica of it."""
 import atexit
+import contextlib
 import os
 import pathlib
 import shutil
@@ -10,6 +11,9 @@ import sys
 import tempfile
 import time
 
+from resp import Connection
+
+PATIENCE = 600  # seconds
 RANDOM = "__rand_int__"  # where redis-benchmark puts 12 digits in
 PART_BYTES = 1 << 20  # of requests that are sent before the replies are read
 
@@ -54,12 +58,26 @@ class Server:
         self.seconds_to_pong = time.monotonic() - started
 
     def ask(self, *words):
+        """The reply as text; empty where there is none."""
         try:
-            with socket.create_connection(("127.0.0.1", self.port), timeout=60) as link:
-                link.sendall(encoded(words).encode())
-                return link.recv(65536).decode(errors="replace").lstrip("+").strip()
+            with contextlib.closing(Connection(self.port, PATIENCE)) as link:
+                reply = link.ask(*words)
         except OSError:
             return ""
+        return reply.decode(errors="replace") if isinstance(reply, bytes) else str(reply)
+
+    def info(self, section, field):
+        for line in self.ask("INFO", section).splitlines():
+            if line.startswith(field + ":"):
+                return line.partition(":")[2]
+        sys.exit(f"INFO {section} has no {field}")
+
+    def wait_for(self, section, field, value):
+        deadline = time.monotonic() + PATIENCE
+        while self.info(section, field) != value:
+            if time.monotonic() > deadline:
+                sys.exit(f"{field} is not {value} after {PATIENCE} s")
+            time.sleep(0.02)
 
     def fill(self, words, count):
         """Sends a request once for each number below `count`, the number in the place of each RANDOM."""
@@ -67,10 +85,14 @@ class Server:
         numbers = request.count(RANDOM)
         template = request.replace("%", "%%").replace(RANDOM, "%012d").encode()
         part = max(1, PART_BYTES // len(request))
+        self.pour(b"".join(template % ((number,) * numbers) for number in range(first, min(count, first + part)))
+                  for first in range(0, count, part))
+
+    def pour(self, parts):
+        """Sends each part, which is many requests, and reads its replies. None may be an error."""
         with socket.create_connection(("127.0.0.1", self.port), timeout=60) as link:
-            for first in range(0, count, part):
-                requests = [template % ((number,) * numbers) for number in range(first, min(count, first + part))]
-                link.sendall(b"".join([*requests, b"PING\r\n"]))
+            for requests in parts:
+                link.sendall(requests + b"PING\r\n")
                 replies = bytearray()
                 while not replies.endswith(b"+PONG\r\n"):
                     piece = link.recv(65536)
@@ -78,13 +100,12 @@ class Server:
                         sys.exit("the server closed the connection on which it was filled")
                     replies += piece
                 if replies.startswith(b"-") or b"\n-" in replies:
-                    sys.exit(f"the server refused {' '.join(words)[:80]}: {bytes(replies[:200])!r}")
+                    sys.exit(f"the server refused {requests[:80]!r}: {bytes(replies[:200])!r}")
 
     def empty(self):
         """Deletes all, and waits until the memory is free: that goes on behind the reply."""
         self.ask("FLUSHALL")
-        while "lazyfree_pending_objects:0" not in self.ask("INFO", "memory"):
-            time.sleep(0.01)
+        self.wait_for("memory", "lazyfree_pending_objects", "0")
 
     def resident_mib(self):
         for line in pathlib.Path(f"/proc/{self.process.pid}/status").read_text().splitlines():
@@ -107,11 +128,7 @@ class Server:
         shutil.rmtree(self.folder, ignore_errors=True)
 
 
-def attach_replica(command, master, *extra, seconds=30):
+def attach_replica(command, master, *extra):
     replica = Server(command, *extra, "--replicaof", "127.0.0.1", str(master.port), "--repl-diskless-sync-delay", "0")
-    deadline = time.monotonic() + seconds
-    while "master_link_status:up" not in replica.ask("INFO", "replication"):
-        if time.monotonic() > deadline:
-            sys.exit(f"the replica of {command} did not come up")
-        time.sleep(0.05)
+    replica.wait_for("replication", "master_link_status", "up")
     return replica
