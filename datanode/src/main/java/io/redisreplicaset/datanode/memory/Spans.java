@@ -88,9 +88,13 @@ final class Spans {
 
     private int findRun(int length) {
         int first = findOpenedRun(length, addresses.isWhole() ? Integer.MAX_VALUE : GAPS_LOOKED_AT);
-        while (first < 0 && !addresses.isWhole()) {
-            openStep();
-            first = findOpenedRun(length, 1);
+        try {
+            while (first < 0 && !addresses.isWhole()) {
+                openStep();
+                first = findOpenedRun(length, 1);
+            }
+        } catch (MemoryRefusedException _) {
+            // The system grants no more (strict overcommit), but a whole search of what is open may still find room.
         }
         if (first < 0) {
             settle(Integer.MAX_VALUE);
@@ -98,7 +102,7 @@ final class Spans {
         }
         if (first < 0) {
             throw new MemoryRefusedException("no " + ((long) length << SHIFT) + " bytes in a row are free among the "
-                    + addresses.data().byteSize() + " reserved for data");
+                    + addresses.opened() + " that can be had for data");
         }
         return first;
     }

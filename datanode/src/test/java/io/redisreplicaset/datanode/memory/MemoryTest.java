@@ -261,6 +261,40 @@ final class MemoryTest {
         memory.allocate(40 << 20);
     }
 
+    /// A system that grants the first 64 MiB of data, and no more.
+    private void reserveOneStep() {
+        reserve(new Addresses(Memory.USUAL_CAPACITY, bytes -> {
+            StrictSystem system = new StrictSystem(bytes);
+            system.grantedBytes = 100 << 20;
+            return system;
+        }));
+    }
+
+    @Test
+    void a_write_gets_what_a_snapshot_held_where_the_system_grants_no_more() {
+        reserveOneStep();
+        int piece = memory.allocate(40 << 20);
+        memory.beginSnapshot(1 << 30);
+        memory.free(piece);
+
+        assertThat(memory.prepare(15 << 20)).isTrue();
+        assertThat(memory.ranOutOfBudget()).isTrue();
+    }
+
+    @Test
+    void finds_room_behind_many_small_gaps_where_the_system_grants_no_more() {
+        reserveOneStep();
+        List<Integer> pieces = new ArrayList<>();
+        for (int i = 0; i < 600; i++) {
+            pieces.add(memory.allocate(SPAN));
+        }
+        for (int i = 0; i < pieces.size(); i += 2) {
+            memory.free(pieces.get(i));
+        }
+
+        assertThat(memory.prepare(1000)).isTrue();
+    }
+
     @Test
     void several_memories_live_side_by_side() {
         int here = memory.allocate(100);
