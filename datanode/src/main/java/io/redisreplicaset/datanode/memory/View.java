@@ -44,6 +44,9 @@ public final class View implements DataReader {
         VarHandle.acquireFence(); // (4) the bytes first, then the checks
         long entry = (long) ENTRY.getOpaque(directory, at >>> Images.SHIFT << 3);
         checkStillRuns();
+        if (entry >>> 32 > snapshot) {
+            throw new SnapshotEndedException(); // (6) the check above may have been read before the entry
+        }
         if (entry >>> 32 != snapshot) {
             return 0;
         }

@@ -5,16 +5,16 @@
 ///
 /// | file | duty |
 /// |---|---|
-/// | [Memory] | the owner's door: reads, writes, pieces, snapshots, compaction |
+/// | [Memory] | all that the owner calls: reads, writes, pieces, snapshots, compaction |
 /// | [View] | the data of a snapshot, for another thread |
-/// | [DataReader] | what both can do, so that a type is read by the same code now and then |
+/// | [DataReader] | what both can do, so that the same code reads the present data and a snapshot |
 /// | `Allocator`, `SizeClasses` | pieces by size class in spans of 64 KiB, larger ones as runs of spans |
 /// | `Spans`, `SpanTable` | which spans are free, which have pages behind them; what is known of each span |
 /// | `Images` | what 4 KiB blocks held when the running snapshot began |
 /// | `Addresses` | the reservation in its three sections: data, spans, directory; opened step by step |
 /// | `Reservation` | addresses, and the memory behind them |
-/// | `MappedReservation`, `LinuxMemory` | such on Linux, and the calls that it takes |
-/// | `ArenaReservation` | such on other systems |
+/// | `MappedReservation`, `LinuxMemory` | a reservation on Linux, and its system calls |
+/// | `ArenaReservation` | a reservation on other systems |
 /// | [LittleEndian] | numbers in arrays, as they lie in the memory |
 /// | [MemoryRefusedException], [SnapshotEndedException] | there is no more memory; a view reads on after the end |
 ///
@@ -51,11 +51,13 @@
 ///
 ///     view reads:             copy the bytes out of the block
 ///                             acquireFence                       (4) these reads come before the checks
-///                             directory[block] speaks of another snapshot, and directory[0] of this one?
+///                             directory[block] speaks of an earlier snapshot, and directory[0] of this one?
 ///                                 the bytes are those of the snapshot
 ///                             directory[block] speaks of this one?
 ///                                 acquireFence                   (5) the entry first, then what it leads to
 ///                                 copy them out of the image; acquireFence; check directory[0] again
+///                             directory[block] speaks of a later one?
+///                                 this snapshot has ended        (6)
 /// ```
 ///
 /// **Why this is right, also on ARM**, which reorders reads with reads and writes with writes. Say the view copied
@@ -67,6 +69,10 @@
 /// old what was written after its snapshot had ended: it throws [SnapshotEndedException] instead. Entries are
 /// written and read as aligned longs in opaque mode, so neither is torn. All else may be torn, and is only looked
 /// at once it has passed the check: a view never follows a reference or a length that it has not checked.
+///
+/// No fence stands between the view's reads of `directory[block]` and `directory[0]`, so ARM may do the second one
+/// first. By the time of the other read, the next snapshot may have written over the block's entry. Snapshots are
+/// numbered upwards, so rule (6) notices that from the entry alone.
 ///
 /// What is in the directory when a snapshot begins reaches the other thread by the way on which it gets the view,
 /// which has to publish safely, as a queue or the start of a thread does.

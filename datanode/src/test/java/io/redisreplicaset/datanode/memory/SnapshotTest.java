@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.foreign.MemorySegment;
 import org.junit.jupiter.api.Test;
 
 final class SnapshotTest {
@@ -107,5 +108,15 @@ final class SnapshotTest {
             }
             assertThat(memory.heldBySnapshot()).isZero();
         }
+    }
+
+    /// ARM may read the number of the running snapshot before the block's entry. This directory holds what a view has
+    /// seen if the owner began the next snapshot between those two reads.
+    @Test
+    void a_view_that_meets_an_image_of_a_later_snapshot_has_ended() {
+        MemorySegment directory = MemorySegment.ofArray(new long[] {7, 8L << 32 | 2, 0});
+        View view = new View(MemorySegment.ofArray(new byte[3 * Images.SIZE]), directory, 7, 3);
+
+        assertThatThrownBy(() -> view.getByte(Images.SIZE)).isInstanceOf(SnapshotEndedException.class);
     }
 }
