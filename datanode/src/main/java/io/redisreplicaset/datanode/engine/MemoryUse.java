@@ -109,9 +109,11 @@ public final class MemoryUse {
         return memory.takenBytes() > Math.max(shares.rest(), maxBytes / 4 * 5);
     }
 
-    /// What a snapshot that begins now may hold of the memory that changes while it runs.
+    /// What the running snapshot, or else one that begins now, may hold of the memory that changes while it runs.
     public long snapshotBudget() {
-        return shares.snapshotBytes(maxBytes, memory.residentBytes());
+        return memory.hasSnapshot()
+                ? memory.budgetOfSnapshot()
+                : shares.snapshotBytes(maxBytes, memory.residentBytes());
     }
 
     long peakBytes() {

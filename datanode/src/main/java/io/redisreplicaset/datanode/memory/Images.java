@@ -49,6 +49,10 @@ final class Images {
         return heldBytes;
     }
 
+    long budgetBytes() {
+        return budgetBytes;
+    }
+
     void hold(long bytes) {
         heldBytes += bytes;
     }

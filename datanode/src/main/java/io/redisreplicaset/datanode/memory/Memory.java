@@ -310,6 +310,11 @@ public class Memory implements DataReader, AutoCloseable {
         return ranOutOfBudget;
     }
 
+    /// Bytes that the running snapshot may hold, as [#beginSnapshot] was told.
+    public final long budgetOfSnapshot() {
+        return images.budgetBytes();
+    }
+
     /// Bytes that only the running snapshot still needs.
     public final long heldBySnapshot() {
         return images.heldBytes();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.memory.Memory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -175,6 +176,19 @@ final class InfoReportTest {
 
         client.send("CONFIG RESETSTAT");
         assertThat(lines("memory")).contains("lazyfreed_objects:0");
+    }
+
+    @Test
+    void tells_the_budget_that_the_running_snapshot_began_with_and_what_it_holds() {
+        Memory memory = node.core.keyspace().memory();
+        int piece = memory.allocate(1 << 20);
+        memory.beginSnapshot(5_000_000);
+        memory.free(piece);
+        assertThat(lines("memory")).contains("mem_snapshot_budget:5000000", "mem_held_by_snapshot:" + (1 << 20));
+
+        memory.endSnapshot();
+        long next = node.core.memoryUse().snapshotBudget();
+        assertThat(lines("memory")).contains("mem_snapshot_budget:" + next, "mem_held_by_snapshot:0");
     }
 
     @Test
