@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import java.io.IOException;
 import java.util.List;
 
@@ -30,7 +31,18 @@ public final class DataNodeMain {
             return;
         }
         // The loop, the log and the admin port end with the process; nothing is left to unwind.
-        new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "owner", STACK_BYTES).start();
+        Thread owner = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "owner", STACK_BYTES);
+        owner.setUncaughtExceptionHandler((_, fault) -> haltOver(fault));
+        owner.start();
+    }
+
+    /// Left to the JVM, a process whose owner has died ends with code 0, or lives on and serves nobody.
+    private static void haltOver(Throwable fault) {
+        try {
+            StackTraceText.lines(fault).forEach(System.err::println);
+        } finally {
+            Runtime.getRuntime().halt(FAULT);
+        }
     }
 
     private static int run(List<String> arguments) {
@@ -40,7 +52,7 @@ public final class DataNodeMain {
             line = CommandLine.parse(arguments);
             PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());
             node = DataNode.open(line);
-        } catch (ConfigException | IOException | IllegalArgumentException refused) {
+        } catch (ConfigException | IOException | IllegalArgumentException | MemoryRefusedException refused) {
             System.err.println("rrs-node: " + refused.getMessage());
             return START_FAILED;
         }
