@@ -16,8 +16,12 @@ import java.util.function.Supplier;
 final class SystemMemory implements EnginePart {
     private static final long LOOK_NANOS = 10_000_000_000L;
 
-    /// Where addresses can't be had without the memory behind them, nobody is surprised by much of it.
-    private static final long WHERE_IT_COSTS = 256L << 20;
+    /// On systems other than Linux all that is reserved is resident. This much is reserved without a `maxmemory`.
+    private static final long DEFAULT_ARENA_BYTES = 256L << 20;
+
+    /// What such a reservation needs however few the data are: a span for each size of piece, the holes that are
+    /// tolerated, and the free room that a command must find before it runs.
+    private static final long ARENA_SPARE_BYTES = 32L << 20;
 
     private final MemoryUse use;
     private final Supplier<MemoryShares> present;
@@ -79,7 +83,7 @@ final class SystemMemory implements EnginePart {
             throw new ConfigException("maxmemory: one node holds at most " + most + " bytes, got " + configured);
         }
         if (!Memory.costsOnlyWhatIsWritten()) {
-            return Memory.reserve(configured == 0 ? WHERE_IT_COSTS : configured / 3 * 4);
+            return Memory.reserve(configured == 0 ? DEFAULT_ARENA_BYTES : configured / 3 * 4 + ARENA_SPARE_BYTES);
         }
         long wanted = configured == 0 ? shares().dataBytes() : configured;
         return Memory.reserve(

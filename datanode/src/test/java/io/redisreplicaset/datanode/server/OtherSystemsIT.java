@@ -1,0 +1,54 @@
+package io.redisreplicaset.datanode.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/// A whole node where the system is not what it is usually: the node works, or says why not and fails.
+final class OtherSystemsIT {
+    private static final String NOT_LINUX = "-Dos.name=FreeBSD";
+
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void a_small_cache_evicts_and_saves_where_the_system_is_not_linux() throws IOException {
+        Wish small = Wish.in(folder, "--maxmemory", "4mb", "--maxmemory-policy", "allkeys-lru");
+        try (NodeProcess node = NodeProcess.serving(small.withJvmOptions(NOT_LINUX));
+                Jedis client = node.client()) {
+            for (int i = 0; i < 1000; i++) {
+                client.set("key" + i, "v".repeat(40 * i));
+            }
+
+            assertThat(Long.parseLong(node.info("evicted_keys"))).isPositive();
+            assertThat(client.save()).isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void more_memory_than_can_be_had_is_refused_in_one_line() throws IOException {
+        Wish greedy = Wish.in(folder, "--maxmemory", "1gb");
+        try (NodeProcess node = NodeProcess.started(greedy.withJvmOptions(
+                NOT_LINUX,
+                "-XX:NativeMemoryTracking=summary",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:MallocLimit=1g:oom"))) {
+            assertThat(node.exitCode()).as(node.log()).isEqualTo(1);
+            assertThat(node.log()).contains("rrs-node: the system refuses").doesNotContain("Exception");
+        }
+    }
+
+    @Test
+    void a_node_that_dies_of_an_error_of_the_jvm_does_not_report_success() throws IOException {
+        Wish crippled = Wish.in(folder).withJvmOptions("--limit-modules=java.base");
+        NodeProcess node = NodeProcess.started(crippled); // not closed: that fails a test where the code is 70
+
+        assertThat(node.exitCode()).as(node.log()).isEqualTo(70);
+        assertThat(node.log()).contains("NoClassDefFoundError");
+    }
+}
