@@ -134,7 +134,6 @@ final class MemberHistory implements SetMembership {
 
     @Override
     public String replicaGreeted(ReplicaHello hello) {
-        machine.noteAppended();
         NodeMembership membership = machine.membership();
         return switch (membership.replicaGreeted(hello, core.clock().nanos())) {
             case Outcome.Refused(String error) -> "-" + error;

@@ -54,16 +54,22 @@ final class MemberMachine {
 
     /// @throws ErrorReply the data is still being loaded
     NodeMembership membership() {
-        NodeMembership running = membership;
+        NodeMembership running = membershipIfLoaded();
         if (running == null) {
             throw new ErrorReply("LOADING " + core.loadProgress().text());
         }
         return running;
     }
 
-    /// Null while the data is being loaded.
+    /// Null while the data is being loaded. A master's membership is first told where the stream ends now, so that no
+    /// caller reports or ends a history that lacks the writes of this turn.
     @Nullable
     NodeMembership membershipIfLoaded() {
+        long offset = core.stream().offset();
+        if (membership != null && offset != appendedOffset && membership.role() == Role.MASTER) {
+            appendedOffset = offset;
+            membership.appended(offset);
+        }
         return membership;
     }
 
@@ -181,15 +187,6 @@ final class MemberMachine {
 
     // ------------------------------------------------------------------ turns
 
-    /// A master's writes of this turn are its history before anybody is told of it, or ends it.
-    void noteAppended() {
-        long offset = core.stream().offset();
-        if (membership != null && offset != appendedOffset && membership.role() == Role.MASTER) {
-            appendedOffset = offset;
-            membership.appended(offset);
-        }
-    }
-
     private void releaseReplies() {
         if (holdsReplies && membership != null) {
             core.replyGate().committed(membership.repliesReleasedUpToOffset());
@@ -208,11 +205,11 @@ final class MemberMachine {
     ///
     /// @throws IllegalStateException the data, or what vouches for it, could not be saved
     void stop() {
-        noteAppended();
         isLeaving = true;
         try {
             if (membership != null) {
-                carryOut(membership.stop(new ReplicationId(ports().replication().replicationId())));
+                carryOut(membership()
+                        .stop(new ReplicationId(ports().replication().replicationId())));
             }
         } finally {
             // Whoever is still served in this turn must not wait for the disk, or end the node over it.

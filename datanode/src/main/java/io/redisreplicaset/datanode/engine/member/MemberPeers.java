@@ -26,7 +26,6 @@ final class MemberPeers implements Heartbeats.Listener {
     public void answered(String peerName, long askedAtNanos, HeartbeatAnswer answer) {
         long now = core.clock().nanos();
         NodeMembership membership = machine.membership();
-        machine.noteAppended();
         machine.carryOut(membership.heartbeatAnswered(peerName, askedAtNanos, answer, now));
         if (now < nextSuspicionNanos) {
             // One that is due already is told of at the end of the turn, and not forgotten over this answer.

@@ -49,7 +49,6 @@ final class ReplicasetCommand implements MembershipControl {
             throw new ErrorReply("NOPERM REPLICASET is for the operator and the nodes of the set:"
                     + " 'AUTH replicaset <password>' comes first");
         }
-        machine.noteAppended();
         if (machine.ports().replication().isReplacingData() && changesUpstream(in)) {
             throw new ErrorReply("LOADING This node reads its data from a file that holds all of it. Ask again");
         }

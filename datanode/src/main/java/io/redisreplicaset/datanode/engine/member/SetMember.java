@@ -154,7 +154,6 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
         if (membership == null) {
             return;
         }
-        machine.noteAppended();
         if (nowNanos >= membership.nextDeadlineNanos()) {
             machine.carryOut(membership.tick(nowNanos));
         }

@@ -3,9 +3,9 @@
 ///
 /// | file | what |
 /// |---|---|
-/// | [SetMember] | all of it, for the rest of the node |
-/// | [MemberMachine] | the membership that runs, and the hands that carry out what it asks for |
-/// | [MemberHistory] | what replication asks and tells it |
+/// | [SetMember] | the entrance: what the rest of the node calls |
+/// | [MemberMachine] | holds the membership's state machine, and carries out its effects |
+/// | [MemberHistory] | what replication asks and tells the membership |
 /// | [MemberPeers], [Heartbeats] | the other nodes of the set, and the connections to them |
 /// | [ReplicasetCommand] | REPLICASET and its subcommands |
 /// | [PromiseAnswer] | an answer that waits for the disk |

@@ -37,6 +37,17 @@ final class MemberHistoryTest {
     }
 
     @Test
+    void a_write_is_in_the_history_of_a_master_before_its_turn_has_ended() {
+        becomeMaster();
+
+        node.engine.client().send("SET key " + "v".repeat(1000));
+
+        assertThat(node.member.status().orElseThrow().offset())
+                .isGreaterThan(1000)
+                .isEqualTo(node.engine.core.stream().offset());
+    }
+
+    @Test
     void a_replica_hears_which_epoch_is_served() {
         becomeMaster();
 
