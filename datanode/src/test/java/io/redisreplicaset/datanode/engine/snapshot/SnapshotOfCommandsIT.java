@@ -1,0 +1,130 @@
+package io.redisreplicaset.datanode.engine.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.command.CommandFlag;
+import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
+import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A second thread writes snapshots while commands of every kind run. Each snapshot must be, byte for byte, what the
+/// owner wrote at its instant: a digest would miss expiry times, consumer groups and functions.
+final class SnapshotOfCommandsIT {
+    private static final long SEED = Long.getLong("seed", 1);
+    private static final int COMMANDS_A_TURN = 25;
+
+    /// To load a snapshot and take both digests costs far more than to write it.
+    private static final int LOADED_EVERY = 25;
+
+    @Test
+    void a_thousand_snapshots_equal_their_instants_under_every_command_that_writes() {
+        try (Memory memory = Memory.reserve(Memory.USUAL_CAPACITY)) {
+            RandomWrites writes = compare(memory, 1000);
+
+            assertThat(writes.effective).as("commands that changed something").containsAll(commandsThatWrite());
+        }
+    }
+
+    @Test
+    void each_command_announces_what_it_changes() {
+        try (Memory memory = CheckedMemory.reserve()) {
+            compare(memory, 150);
+        }
+    }
+
+    /// References are unsigned. The lower half is taken and never written to, so it costs no memory.
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @ValueSource(longs = {Memory.USUAL_CAPACITY, Memory.MAX_CAPACITY})
+    void data_may_lie_in_the_upper_half_of_a_memory_where_references_are_negative(long capacity) {
+        try (Memory memory = Memory.reserve(capacity)) {
+            memory.allocate(capacity / 2 - memory.takenBytes());
+            assertThat(memory.allocate(16)).isNegative();
+
+            compare(memory, 150);
+        }
+    }
+
+    /// All but MIGRATE, which needs a second node, and then deletes as DEL does.
+    private static List<String> commandsThatWrite() {
+        return EngineUnderTest.everyCommand().all().stream()
+                .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().values().stream()))
+                .filter(spec -> spec.has(CommandFlag.WRITE))
+                .map(CommandSpec::name)
+                .filter(name -> !name.equals("migrate"))
+                .toList();
+    }
+
+    private static RandomWrites compare(Memory memory, int snapshots) {
+        EngineUnderTest node = EngineUnderTest.on(
+                memory, "rdbcompression no", "list-max-listpack-size 16", "stream-node-max-entries 4");
+        RandomWrites writes = new RandomWrites(node, new Random(SEED));
+        for (int snapshot = 0; snapshot < snapshots; snapshot++) {
+            byte[] wanted = walk(node, node.core.keyspace().reader()).get();
+            if (snapshot % LOADED_EVERY == 0) {
+                assertThat(digestOf(wanted))
+                        .as("seed %d, snapshot %d", SEED, snapshot)
+                        .isEqualTo(node.digest());
+            }
+            Supplier<byte[]> walk = walk(node, new KeyspaceReader(memory.beginSnapshot(1L << 30)));
+            turn(node, writes); // however the threads are scheduled, these changes come before the walk
+            CompletableFuture<byte[]> written = CompletableFuture.supplyAsync(walk);
+            turn(node, writes);
+
+            assertThat(Arrays.mismatch(written.join(), wanted))
+                    .as("first byte that differs, seed %d, snapshot %d", SEED, snapshot)
+                    .isEqualTo(-1);
+            memory.endSnapshot();
+            node.core.keyspace().beginCompaction();
+            node.turn();
+        }
+        return writes;
+    }
+
+    private static void turn(EngineUnderTest node, RandomWrites writes) {
+        for (int i = 0; i < COMMANDS_A_TURN; i++) {
+            writes.next();
+        }
+        node.pass(50);
+        node.history(); // the stream keeps what nobody has taken
+    }
+
+    /// Writes the head of a snapshot now, and the keys when it is asked for the bytes.
+    private static Supplier<byte[]> walk(EngineUnderTest node, KeyspaceReader keyspace) {
+        SnapshotFixture.Collected target = new SnapshotFixture.Collected();
+        SnapshotWalk walk = new SnapshotWalk(
+                keyspace,
+                SnapshotWalks.writer(node.core, SnapshotFacts.NONE),
+                target,
+                new WalksInTurns(_ -> {}),
+                () -> {});
+        return () -> {
+            walk.goOn(() -> false);
+            assertThat(walk.end()).isEqualTo(new SnapshotWalk.End.Whole());
+            return target.bytes();
+        };
+    }
+
+    private static String digestOf(byte[] snapshot) {
+        try (Memory memory = Memory.reserve(64 << 20)) {
+            SnapshotFixture other = new SnapshotFixture(new Random(1), new Settings(), memory);
+            assertThat(other.load(snapshot, false).failure()).isEmpty();
+            return other.digest();
+        }
+    }
+}
