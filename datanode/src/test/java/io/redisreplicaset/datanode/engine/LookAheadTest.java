@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import org.junit.jupiter.api.Test;
@@ -29,10 +30,26 @@ final class LookAheadTest {
         assertThat(look(first)).isEqualTo(requests.length());
     }
 
+    /// The pieces that are fetched last for requests about three lists, in a database of so many keys.
+    private int[] fetchedAmong(int keys) {
+        client.send("DEBUG POPULATE " + keys);
+        CheckedMemory memory = (CheckedMemory) node.core.keyspace().memory();
+        memory.touch(new int[0], 0, 0);
+        for (int i = 0; i < 3; i++) {
+            client.send("RPUSH list" + i + " element");
+            requests.request(Ascii.bytes("LLEN"), Ascii.bytes("list" + i));
+        }
+        assertThat(look(0)).isEqualTo(requests.length());
+        return memory.lastTouched();
+    }
+
+    @Test
+    void fetches_the_values_of_the_keys_that_will_be_asked_for() {
+        assertThat(fetchedAmong(20_000)).hasSize(3).doesNotHaveDuplicates();
+    }
+
     @Test
     void looks_at_nothing_where_the_data_is_in_the_cache_anyway() {
-        requests.request(Ascii.bytes("GET"), Ascii.bytes("key"));
-
-        assertThat(look(0)).isEqualTo(requests.length());
+        assertThat(fetchedAmong(100)).isEmpty();
     }
 }

@@ -3,6 +3,8 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -60,6 +62,35 @@ final class ProbesIT {
             awaitReady(admin, 503, "a later epoch was promised: the node waits for its coordinator");
             assertThat(get(admin, "/metrics").body)
                     .contains("rrs_node_epoch", "rrs_node_promised_epoch 2", "rrs_node_replication_offset");
+        }
+    }
+
+    @Test
+    void a_node_that_loads_is_alive_and_says_how_far_it_is() throws IOException {
+        try (Server node = NodeProcess.serving(Wish.in(folder));
+                Wire client = node.wire()) {
+            client.say("DEBUG", "POPULATE", "100000");
+            client.say("SAVE");
+        }
+        int admin = PeerServer.freePort();
+        // The load would take a quarter of an hour.
+        Wish slow = Wish.in(
+                folder,
+                "--key-load-delay",
+                "10000",
+                "--admin-port",
+                Integer.toString(admin),
+                "--admin-bind",
+                "127.0.0.1");
+        try (Server node = NodeProcess.started(slow)) {
+            node.awaitLog("Probes and metrics on port");
+            awaitReady(admin, 503, "% of the data is loaded");
+            assertThat(get(admin, "/livez").status).isEqualTo(200);
+
+            try (Wire client = node.wire()) {
+                client.say("CONFIG", "SET", "key-load-delay", "0");
+            }
+            awaitReady(admin, 200, "master");
         }
     }
 
