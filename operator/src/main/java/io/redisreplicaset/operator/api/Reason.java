@@ -41,11 +41,7 @@ public enum Reason {
     ROLLING_UPDATE_COMPLETED("RollingUpdateCompleted", Severity.NORMAL, "All nodes are at the current revision."),
     SCALED_UP("ScaledUp", Severity.NORMAL, "Nodes are being added."),
     SCALED_DOWN("ScaledDown", Severity.NORMAL, "Nodes are being removed."),
-    CONFIG_APPLIED("ConfigApplied", Severity.NORMAL, "Running nodes took the configuration."),
-    CONFIG_REJECTED("ConfigRejected", Severity.WARNING, "A node refused a configuration value."),
     SPEC_REJECTED("SpecRejected", Severity.WARNING, "The spec is not valid; nothing was touched."),
-    QUORUM_LOST("QuorumLost", Severity.WARNING, "Fewer voters answer than a quorum needs."),
-    QUORUM_RESTORED("QuorumRestored", Severity.NORMAL, "Enough voters answer again."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),
     STALE_MASTER_DEMOTED(

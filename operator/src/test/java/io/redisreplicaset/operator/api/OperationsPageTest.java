@@ -3,8 +3,12 @@ package io.redisreplicaset.operator.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.CommittedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The page that people read at night says what the program says.
@@ -18,6 +22,21 @@ final class OperationsPageTest {
                 .collect(Collectors.joining("\n"));
 
         assertThat(PAGE).contains(rows);
+    }
+
+    /// People set alerts by the page: one for an event that never comes would never fire.
+    @Test
+    void every_reason_is_used_by_the_program() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        try (Stream<Path> paths = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                sources.append(Files.readString(file));
+            }
+        }
+
+        assertThat(Reason.values())
+                .filteredOn(reason -> sources.indexOf("Reason." + reason.name()) < 0)
+                .isEmpty();
     }
 
     private static String type(Reason reason) {
