@@ -9,7 +9,7 @@
 /// | [NewStrings] | many new keys at once |
 /// | [ArrivingString] | a long string that comes in parts |
 /// | [StoredKey], [StoredString] | a key, and the string that it holds: as they are, or as they were |
-/// | [KeySample] | the keys that expire, and the hashes of which fields do: to draw from |
+/// | [KeySample] | random draws from the keys that expire, and from the hashes with expiring fields |
 /// | [KeyspaceReader], [DatabaseReader] | all keys, now or in a snapshot: for dumps, copies and digests |
 /// | [DatasetDigest] | DEBUG DIGEST |
 /// | [AccessClock] | when or how often a key was used |
@@ -18,7 +18,7 @@
 /// | `Provision` | memory for a command, before it changes anything |
 /// | `Remains`, `Compaction` | freeing and moving much memory in slices |
 /// | `KeyViews`, `KeyspaceParts` | objects that are used again and again; what databases share |
-/// | `HashNotes` | a hash of which fields expire knows its place among those |
+/// | `HashNotes` | where a hash with expiring fields stands in its database's list of such hashes |
 ///
 /// One thread owns it all; nothing here locks. No protocol and no I/O: time is an argument. Another thread reads
 /// the keys of an instant by a [io.redisreplicaset.datanode.memory.View], with the same classes that read them

@@ -17,7 +17,7 @@
 /// | [SnapshotWalks] | begins and ends walks, for whom they go on, and what they may cost |
 /// | `SnapshotWalk` | one walk: what the second thread does |
 /// | `SnapshotPace` | how much memory a snapshot may hold, and what is done before it has taken that |
-/// | `SnapshotPatience` | when a disk hangs |
+/// | `SnapshotPatience` | decides when a walk without progress is given up, because its disk hangs |
 /// | [SnapshotFailure] | why a snapshot was not written |
 /// | [SnapshotLoad], [KeyspaceFiller] | one snapshot on its way in: its turns, and what it puts where |
 /// | [SnapshotLoads] | the load that is under way, and what INFO tells of the last one |
