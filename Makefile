@@ -83,13 +83,15 @@ torture: build ## Torment sets with faults under load for 15 minutes, and check 
 	@config/torture/run $(ARGS)
 
 .PHONY: lint
-lint: ## Check formatting, scripts and the chart; change nothing.
+lint: ## Check formatting, comments and scripts; change nothing.
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q spotless:check
+	@config/test/comments
 	@config/test/scripts
 
 .PHONY: format
 format: ## Rewrite the sources in the house format.
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q spotless:apply
+	@config/test/comments --refill
 
 .PHONY: clean
 clean: ## Remove what the build made.

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Lends the tests of a run one [LoneApiServer], started for the first that wants it and ended after the last. Each
-/// class
-/// keeps to namespaces of its own. Where none can be started, the class is skipped.
+/// class keeps to namespaces of its own. Where none can be started, the class is skipped.
 public final class ApiServer implements BeforeAllCallback {
     private @Nullable KubernetesClient client;
 

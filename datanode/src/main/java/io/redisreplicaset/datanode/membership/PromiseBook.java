@@ -12,8 +12,7 @@ final class PromiseBook {
     /// What is known to be on disk; `meta` may be ahead of it while it is written.
     private NodeMeta durable;
     /// The last one that was handed out to be written. It gets there some day, and so what is on disk now may be
-    /// replaced
-    /// by it: to be equal to that is not enough.
+    /// replaced by it: to be equal to that is not enough.
     private NodeMeta asked;
     /// The epoch that was promised to a coordinator *by this process*, until it is used; 0 for none. A promise that
     /// an earlier process made is kept, but does not allow a promotion: what that process told of its data, and why

@@ -53,8 +53,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What applications do with Lettuce, in both protocol versions: each data type, and each other thing that it has
-/// methods
-/// for. How it connects is in [ClientLibrariesIT].
+/// methods for. How it connects is in [ClientLibrariesIT].
 @ParameterizedClass
 @EnumSource(ProtocolVersion.class)
 final class LettuceTourIT {

@@ -12,8 +12,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// `status.failover`: the change of epoch that is under way. Written only by an update that carries the
-/// resourceVersion,
-/// since an epoch is reserved here.
+/// resourceVersion, since an epoch is reserved here.
 ///
 /// A kind or a stage that reads as null is a word of a newer release: the attempt is there, and this release cannot say
 /// how far it has come.

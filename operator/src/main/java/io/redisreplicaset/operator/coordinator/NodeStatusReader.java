@@ -14,10 +14,9 @@ import java.util.Optional;
 ///
 /// An operator meets nodes of older releases at each upgrade, and they do not tell what a later one added. So a field
 /// has a default, and the default claims nothing: not intact, not synced, master of no epoch. (That it can promise is
-/// the exception: older nodes can, and do not say so.) Only what says *whose*
-/// status it is and *how much data* that node holds has none. Every release tells these, and no value of them is
-/// harmless: without its offset a node that holds everything would lose an election, without its id its disk would be
-/// taken for lost.
+/// the exception: older nodes can, and do not say so.) Only what says *whose* status it is and *how much data* that
+/// node holds has none. Every release tells these, and no value of them is harmless: without its offset a node that
+/// holds everything would lose an election, without its id its disk would be taken for lost.
 final class NodeStatusReader {
     private static final int PEER_FIELDS = 6;
 

@@ -37,8 +37,7 @@ final class RepeatedEvents {
             Reason.RECONCILE_FAILED);
 
     /// While nodes start and get to know one another, things look worse than they are; that is no news. A suspicion
-    /// that
-    /// was right is told as a failover, and a node that asks whether it needs a copy mostly needs none.
+    /// that was right is told as a failover, and a node that asks whether it needs a copy mostly needs none.
     private static final Set<Reason> MAY_PASS_BY_THEMSELVES =
             Set.of(Reason.MASTER_SUSPECTED, Reason.FAILOVER_BLOCKED, Reason.NODE_RESYNCING);
 

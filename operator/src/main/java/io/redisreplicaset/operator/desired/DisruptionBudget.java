@@ -8,8 +8,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 /// Lets a drain take one node at a time, whichever role it has.
 ///
 /// One budget over the whole set and not one a role: two budgets over one pod would make its eviction fail, and one
-/// over
-/// the master alone would block every drain of its host.
+/// over the master alone would block every drain of its host.
 public final class DisruptionBudget {
     private static final int NODES_AT_A_TIME = 1;
 

@@ -9,8 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// What one process keeps of one set between two reconciles. Only the thread that reconciles the set touches it, but
-/// for
-/// [#tellNews].
+/// for [#tellNews].
 final class WatchedSet implements AutoCloseable {
     private final Cluster cluster;
     private final Runnable wake;

@@ -5,8 +5,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Objects;
 
 /// Which changes of a set ask for a look: of its spec, of its annotations, which are commands, and its deletion.
-/// Changes
-/// of its status are the operator's own, and would lead in a circle.
+/// Changes of its status are the operator's own, and would lead in a circle.
 final class WorthReconciling {
     private WorthReconciling() {}
 

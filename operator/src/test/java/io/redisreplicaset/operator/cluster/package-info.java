@@ -5,8 +5,7 @@
 ///
 /// | cluster | when | how the images get there |
 /// |---|---|---|
-/// | [GivenCluster] | `RRS_KUBECONFIG` names one | they are there, or can be pulled: `RRS_OPERATOR_IMAGE`,
-/// `RRS_NODE_IMAGE` |
+/// | [GivenCluster] | `RRS_KUBECONFIG` names one | it has or pulls `RRS_OPERATOR_IMAGE` and `RRS_NODE_IMAGE` |
 /// | [K3sCluster] | a Docker engine answers and has the k3s image | from the tars that `make image` writes |
 /// | [DevelopmentCluster] | `config/cluster/up` can start one | likewise |
 @NullMarked

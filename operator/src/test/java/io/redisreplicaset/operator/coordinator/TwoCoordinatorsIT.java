@@ -17,8 +17,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nobody is trusted to be alone, or to come to an end with what it began: real nodes, one record, and coordinators
-/// that
-/// get in each other's way or die.
+/// that get in each other's way or die.
 final class TwoCoordinatorsIT {
     @TempDir
     private Path folder = Path.of("");

@@ -53,8 +53,7 @@ final class FailoverMachineTest {
     // ------------------------------------------------------------------ a dead master
 
     /// It was left in a manifest by an earlier set of that name. As master of just that epoch, this set would go on
-    /// without
-    /// its data whenever too few voters answer, and ask nobody.
+    /// without its data whenever too few voters answer, and ask nobody.
     @Test
     void an_epoch_that_was_allowed_to_lose_data_before_it_began_gets_no_master() {
         SetSketch set = masterGone();
