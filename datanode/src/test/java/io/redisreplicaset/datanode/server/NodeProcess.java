@@ -92,7 +92,7 @@ public final class NodeProcess implements Server {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(wish.jvmOptions);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), DataNodeMain.class.getName()));
+        command.addAll(BuiltNode.arguments());
         wish.configFile.ifPresent(file -> command.add(file.toString()));
         command.addAll(List.of("--port", Integer.toString(port), "--bind", "127.0.0.1"));
         command.addAll(List.of("--dir", wish.folder.toString(), "--enable-debug-command", "yes"));
