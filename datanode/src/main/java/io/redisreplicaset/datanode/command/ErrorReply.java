@@ -25,6 +25,11 @@ public final class ErrorReply extends RuntimeException {
         return new ErrorReply("OOM command not allowed when used memory > 'maxmemory'.");
     }
 
+    /// Whatever `maxmemory` allows: strict overcommit, a limit of the process, or the end of the reserved addresses.
+    public static ErrorReply memoryRefused() {
+        return new ErrorReply("OOM the system grants this node no memory for the command");
+    }
+
     public static ErrorReply loading() {
         return new ErrorReply("LOADING Redis is loading the dataset in memory");
     }

@@ -357,14 +357,14 @@ final class Dispatcher {
         try {
             // Also EXPIRE and RENAME need some memory for a moment.
             if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
-                throw ErrorReply.outOfMemory();
+                throw ErrorReply.memoryRefused();
             }
             run(handler, in, reply);
         } catch (ErrorReply failed) {
             // What the command met before it failed, such as an expired key, has happened all the same.
             fail(in, replyMark, failed.text());
         } catch (MemoryRefusedException refused) {
-            fail(in, replyMark, ErrorReply.outOfMemory().text());
+            fail(in, replyMark, ErrorReply.memoryRefused().text());
         } catch (RespOverflowException tooLarge) {
             fail(in, replyMark, "ERR the reply is too large to be sent");
             if (tooLarge.wantedBytes() > mostOutputBytes) {

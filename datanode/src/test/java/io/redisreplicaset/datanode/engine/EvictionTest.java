@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.memory.Memory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -218,5 +219,16 @@ final class EvictionTest {
 
         assertThat(node.stored(0)).isEqualTo(1);
         assertThat(client.send("INFO stats")).contains("evicted_keys:0");
+    }
+
+    @Test
+    void memory_that_is_not_to_be_had_is_not_blamed_on_maxmemory() {
+        try (Memory memory = Memory.reserve(64 << 20)) {
+            ClientUnderTest writer = EngineUnderTest.on(memory).client();
+
+            assertThat(writer.send("SETRANGE large 100000000 x"))
+                    .isEqualTo("-OOM the system grants this node no memory for the command");
+            assertThat(writer.send("SET small x")).isEqualTo("+OK");
+        }
     }
 }

@@ -76,7 +76,7 @@ public final class BitCommands {
         StoredKey editable = key;
         if (editable == null) {
             if (!in.node().keyspace().prepare(bytes, 1)) {
-                throw ErrorReply.outOfMemory();
+                throw ErrorReply.memoryRefused();
             }
             editable = in.setEdited(1, NOTHING, 0, StoredKey.NO_EXPIRY);
         }

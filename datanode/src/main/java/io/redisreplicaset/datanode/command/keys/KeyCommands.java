@@ -165,7 +165,7 @@ public final class KeyCommands {
             return;
         }
         if (!in.node().keyspace().prepare(in.database().memoryOf(source, COPY_SAMPLES), 2)) {
-            throw ErrorReply.outOfMemory();
+            throw ErrorReply.memoryRefused();
         }
         in.database().copy(source, target, to);
         arrived(in, target, to, there == null);

@@ -59,7 +59,7 @@ final class ListMoves {
         byte[] element = from.get(index);
         // Where there is no memory for it in its new place, it has to stay in the old one.
         if (!in.node().keyspace().prepare(element.length, 2)) {
-            throw ErrorReply.outOfMemory();
+            throw ErrorReply.memoryRefused();
         }
         in.reply().bulk(element);
         from.remove(index, 1);

@@ -115,7 +115,7 @@ final class GroupClaims {
         }
         Options options = new Options(in, 5 + ids.size());
         if (!work.group.hasRoomFor(options.isForced ? ids.size() : 0)) {
-            throw ErrorReply.outOfMemory();
+            throw ErrorReply.memoryRefused();
         }
         in.propagateNoRequest();
         boolean isFurther = options.last.isAfter(work.group.lastId());
@@ -184,7 +184,7 @@ final class GroupClaims {
         }
         GroupWork work = work(in, in.stream(in.write(1)));
         if (!work.group.hasRoomFor(0)) {
-            throw ErrorReply.outOfMemory();
+            throw ErrorReply.memoryRefused();
         }
         in.propagateNoRequest();
         in.reply().array(3);

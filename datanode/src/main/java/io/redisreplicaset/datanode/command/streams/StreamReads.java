@@ -158,7 +158,7 @@ final class StreamReads {
         long wanted = most(in, options);
         long most = Math.min(wanted == 0 ? work.stream.size() : wanted, GroupWork.MOST_ENTRIES);
         if (!deliveries.hasRoomFor(work, Math.min(most, work.stream.size()))) {
-            throw ErrorReply.outOfMemory();
+            throw ErrorReply.memoryRefused();
         }
         int mark = in.reply().length();
         try {

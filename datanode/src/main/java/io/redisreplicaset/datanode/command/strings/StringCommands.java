@@ -236,7 +236,7 @@ public final class StringCommands {
         requireAllowedLength(in, offset, count);
         if (key == null) {
             if (!in.node().keyspace().prepare(offset + count, 1)) {
-                throw ErrorReply.outOfMemory();
+                throw ErrorReply.memoryRefused();
             }
             in.set(1, new byte[0], 0, 0, StoredKey.NO_EXPIRY);
             key = Objects.requireNonNull(in.write(1));
