@@ -180,8 +180,8 @@ public final class Engine implements NodeControl {
 
     /// Begins to run the requests that one client has sent at once.
     public void beginBurst(Client client) {
+        turn.begin();
         dispatcher.beginBurst();
-        turn.begin(dispatcher.burstNanos());
         dispatcher.mostOutput(client.outputLimit(core.settings().get(Directives.OUTPUT_LIMITS))
                 .hardBytes());
         replies.clear();
@@ -289,8 +289,8 @@ public final class Engine implements NodeControl {
 
     /// Begins to run what has come from upstream at once.
     public void beginUpstreamBurst() {
+        turn.begin();
         dispatcher.beginBurst();
-        turn.begin(dispatcher.burstNanos());
     }
 
     /// Runs a command of the history that comes from upstream. What it replies goes nowhere.
@@ -311,9 +311,10 @@ public final class Engine implements NodeControl {
 
     /// What is to be done when all connections have had their round.
     public void endOfTurn() {
+        turn.begin();
         dispatcher.betweenTurns(true);
         long now = core.clock().nanos();
-        turn.begin(now);
+
         if (now - nextTickNanos >= 0) {
             nextTickNanos = now + 1_000_000_000L / core.settings().whole(Directives.HZ);
             tick(now);

@@ -24,13 +24,13 @@ final class TurnTimer {
     }
 
     /// The owner has work. Only the first call of a turn counts.
-    void begin(long nowNanos) {
+    void begin() {
         if (isInTurn) {
             return;
         }
         isInTurn = true;
-        beganNanos = nowNanos;
-        if (nowNanos - nextReadingNanos >= 0) {
+        beganNanos = clock.nanos();
+        if (beganNanos - nextReadingNanos >= 0) {
             waitedNanos = clock.processorWaitNanos();
             beganNanos = clock.nanos();
             nextReadingNanos = beganNanos + READING_LASTS_NANOS;

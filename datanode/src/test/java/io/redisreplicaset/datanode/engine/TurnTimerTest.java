@@ -37,9 +37,9 @@ final class TurnTimerTest {
 
     @Test
     void a_turn_lasts_from_its_first_request_less_the_wait_for_a_processor() {
-        timer.begin(now);
+        timer.begin();
         pass(30, 25);
-        timer.begin(now);
+        timer.begin();
         pass(2, 0);
         timer.end();
 
@@ -50,7 +50,7 @@ final class TurnTimerTest {
     void the_longest_stays_whatever_happens_between_turns() {
         for (long millis : new long[] {3, 9, 4}) {
             pass(100, 50);
-            timer.begin(now);
+            timer.begin();
             pass(millis, 0);
             timer.end();
         }
