@@ -23,6 +23,9 @@ final class SystemMemory implements EnginePart {
     /// tolerated, and the free room that a command must find before it runs.
     private static final long ARENA_SPARE_BYTES = 32L << 20;
 
+    /// In less, the smallest heap, the smallest buffers and the JVM leave nothing for data.
+    private static final long LEAST_SYSTEM_MIB = 200;
+
     private final MemoryUse use;
     private final Supplier<MemoryShares> present;
     private long nextLookNanos;
@@ -41,9 +44,10 @@ final class SystemMemory implements EnginePart {
 
     /// Settings that other processes can afford, and perhaps not this one.
     ///
-    /// @throws ConfigException the backlog does not fit
+    /// @throws ConfigException the backlog does not fit, or the process itself
     static void fit(Settings settings, NodeLog log) throws ConfigException {
         MemoryShares shares = shares();
+        requireEnough(shares.systemBytes());
         long backlog = settings.whole(Directives.REPL_BACKLOG_BYTES);
         if (backlog > shares.outputBytes()) {
             throw new ConfigException("repl-backlog-size: wanted at most " + shares.outputBytes()
@@ -53,6 +57,14 @@ final class SystemMemory implements EnginePart {
             log.notice("proto-max-bulk-len is " + shares.valueBytes()
                     + ": larger values need more heap (-Xmx) and buffers (-XX:MaxDirectMemorySize)");
             settings.set(Directives.PROTO_MAX_BULK_BYTES, shares.valueBytes());
+        }
+    }
+
+    /// A node that starts in too little memory would be killed for it later, when it holds data.
+    static void requireEnough(long systemBytes) throws ConfigException {
+        if (systemBytes < LEAST_SYSTEM_MIB << 20) {
+            throw new ConfigException(
+                    "memory limit: wanted at least " + LEAST_SYSTEM_MIB + " MiB, got " + (systemBytes >> 20) + " MiB");
         }
     }
 

@@ -1,7 +1,9 @@
 package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.MemoryShares;
 import org.junit.jupiter.api.Test;
@@ -44,5 +46,13 @@ final class SystemMemoryTest {
         resize(node, 320 * MB);
 
         assertThat(node.core.memoryUse().maxBytes()).isEqualTo(50 * MB);
+    }
+
+    @Test
+    void a_limit_that_the_process_alone_would_fill_is_refused() throws ConfigException {
+        SystemMemory.requireEnough(200 << 20);
+
+        assertThatThrownBy(() -> SystemMemory.requireEnough(128 << 20))
+                .hasMessage("memory limit: wanted at least 200 MiB, got 128 MiB");
     }
 }
