@@ -147,6 +147,7 @@ final class DataNode {
         membership.ifPresent(present -> present.connect(replication, engine, snapshots, loop.tasks()));
         listeners = new Listeners(engine, loop, membership.map(Membership::masterPort));
         listeners.open(settings);
+        exit.stopsListeningBy(listeners::close);
         config.onChange(
                 Directives.PORT, () -> listeners.follow(settings, "Unable to listen on this port. Check server logs."));
         config.onChange(Directives.BIND, () -> listeners.follow(settings, "Failed to bind to specified addresses."));
