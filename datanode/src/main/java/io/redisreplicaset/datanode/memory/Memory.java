@@ -14,6 +14,9 @@ public class Memory implements DataReader, AutoCloseable {
     /// What one memory can hold at most.
     public static final long MAX_CAPACITY = 64L << 30;
 
+    /// To look for free memory is too much work for each element: see [#requireRoom].
+    private static final long BYTES_BETWEEN_LOOKS = 128 * 1024;
+
     /// What references that count 8 bytes reach. Addresses cost nothing on Linux, so there is no reason for less.
     public static final long USUAL_CAPACITY = 32L << 30;
 
@@ -34,6 +37,7 @@ public class Memory implements DataReader, AutoCloseable {
     private final Spans spans;
     private final Images images;
     private final Allocator allocator;
+    private long usedAtLastLook;
     private boolean keepsImages;
     private boolean ranOutOfBudget;
 
@@ -215,6 +219,21 @@ public class Memory implements DataReader, AutoCloseable {
         }
         allocator.giveEmpty();
         return spans.prepare(wanted);
+    }
+
+    /// Makes sure of memory for one element of a value that is being read, whose whole size nobody knows yet.
+    /// A value that ran out of memory halfway through a change could not be freed.
+    ///
+    /// @throws MemoryRefusedException where that much is not to be had
+    public void requireRoom(long pieceBytes) {
+        if (Math.abs(usedBytes() - usedAtLastLook) + pieceBytes < BYTES_BETWEEN_LOOKS) {
+            return;
+        }
+        // What is prepared is doubled for the gaps between pieces, and a single piece has none.
+        if (!prepare(BYTES_BETWEEN_LOOKS + pieceBytes / 2)) {
+            throw new MemoryRefusedException("there is no room for an element of " + pieceBytes + " bytes");
+        }
+        usedAtLastLook = usedBytes();
     }
 
     /// Bytes of all pieces in use, rounded up to the sizes that pieces have: what `maxmemory` is compared with.

@@ -92,6 +92,11 @@ public abstract sealed class Compound permits HashValue, ListValue, SetValue, So
     /// @return whether it is gone
     public abstract boolean dismantle();
 
+    /// To be called before an element is added that no command has prepared for: see [Memory#requireRoom].
+    public final void requireRoom(long elementBytes) {
+        memory.requireRoom(elementBytes);
+    }
+
     /// Frees all of it at once: for a value that no key has got.
     public final void discard() {
         while (!dismantle()) {

@@ -35,6 +35,7 @@ public final class StreamFiller {
         if (hasRow && !base.isAfter(last)) {
             return false;
         }
+        memory.requireRoom(listpack.length);
         Packed packed = Packed.of(memory, listpack);
         StreamRow row = new StreamRow(base, packed);
         if (row.living() == 0) {
@@ -69,6 +70,7 @@ public final class StreamFiller {
         if (stream.group(name) != null || orphans != 0) {
             return false;
         }
+        memory.requireRoom(name.length);
         ConsumerGroup added = stream.addGroup(name);
         added.delivered(itsLast, isCounted ? read : stream.reader().addedUpTo(itsLast));
         group = added;
@@ -82,6 +84,7 @@ public final class StreamFiller {
         if (here == null || here.pending(id) != null) {
             return false;
         }
+        memory.requireRoom(PendingEntry.SIZE);
         here.add(id, deliveredMillis, deliveries);
         orphans++;
         return true;
@@ -92,6 +95,7 @@ public final class StreamFiller {
         if (here == null || here.consumer(name) != null) {
             return false;
         }
+        memory.requireRoom(name.length);
         consumer = here.addConsumer(name, seenMillis);
         return true;
     }
@@ -104,6 +108,7 @@ public final class StreamFiller {
         if (here == null || owner == null || entry == null || entry.consumerRecord() != 0) {
             return false;
         }
+        memory.requireRoom(OptionalTree.BYTES_AN_ENTRY);
         here.give(id, owner, entry.deliveredMillis(), entry.deliveries());
         orphans--;
         return true;

@@ -58,6 +58,7 @@ public abstract class FilledValue implements RdbVisitor.Elements {
 
         @Override
         public void next(RdbString element) {
+            list.requireRoom(element.length());
             list.addLast(element.array(), element.offset(), element.length());
             count();
         }
@@ -77,6 +78,7 @@ public abstract class FilledValue implements RdbVisitor.Elements {
 
         @Override
         public void next(RdbString member) {
+            set.requireRoom(member.length());
             set.add(member.array(), member.offset(), member.length());
             count();
         }
@@ -102,6 +104,7 @@ public abstract class FilledValue implements RdbVisitor.Elements {
 
         @Override
         public void score(double score) {
+            sortedSet.requireRoom(member.length);
             sortedSet.put(member, score);
             count();
         }
@@ -111,6 +114,7 @@ public abstract class FilledValue implements RdbVisitor.Elements {
         private final HashValue hash;
         private byte[] field = {};
         private boolean hasField;
+        private long pairBytes;
 
         OfHash(HashValue hash) {
             this.hash = hash;
@@ -124,6 +128,8 @@ public abstract class FilledValue implements RdbVisitor.Elements {
         @Override
         public void next(RdbString string) {
             if (hasField) {
+                pairBytes = (long) field.length + string.length();
+                hash.requireRoom(pairBytes);
                 hash.put(field, 0, field.length, string.array(), string.offset(), string.length());
                 count();
             } else {
@@ -134,6 +140,7 @@ public abstract class FilledValue implements RdbVisitor.Elements {
 
         @Override
         public void time(long unixMillis) {
+            hash.requireRoom(pairBytes); // the record is copied
             hash.expire(field, 0, field.length, unixMillis);
         }
     }
