@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the bytes of a snapshot straight into a keyspace: no key and no value becomes a Java object.
 final class KeyspaceFiller implements RdbVisitor {
     private static final int MAX_SHOWN_KEY_BYTES = 128;
+    private static final int MAX_SHOWN_EMPTY_KEYS = 10;
 
     /// A key takes no fewer bytes in a snapshot: its type, and two strings with their lengths.
     private static final int LEAST_BYTES_A_KEY = 3;
@@ -47,6 +48,7 @@ final class KeyspaceFiller implements RdbVisitor {
     private long keysToReserve;
     private long keysLoaded;
     private long keysExpired;
+    private long keysEmpty;
     private @Nullable ArrivingString arriving;
     private @Nullable Compound filling;
 
@@ -80,6 +82,11 @@ final class KeyspaceFiller implements RdbVisitor {
     /// Keys that were left out because their time was over.
     long keysExpired() {
         return keysExpired;
+    }
+
+    /// Keys that were left out because they had no elements.
+    long keysEmpty() {
+        return keysEmpty;
     }
 
     /// What the snapshot told about itself, as far as it was read.
@@ -265,11 +272,18 @@ final class KeyspaceFiller implements RdbVisitor {
                 }
                 if (value.value().size() == 0) {
                     giveUp(value.value()); // a key without elements does not exist
+                    noteEmpty(key);
                 } else {
                     enter(key, value.value(), expiry(expireAtMillis));
                 }
             }
         };
+    }
+
+    private void noteEmpty(RdbString key) {
+        if (keysEmpty++ < MAX_SHOWN_EMPTY_KEYS) {
+            core.log().warning("Loading RDB, skipping empty key: " + shown(key.copy()));
+        }
     }
 
     @Override

@@ -187,9 +187,10 @@ public final class SnapshotLoad {
         isHungry = progress == RdbReader.Progress.HUNGRY;
         if (progress == RdbReader.Progress.OVER) {
             filler.begin();
+            String empty = filler.keysEmpty() == 0 ? "" : ", empty keys skipped: " + filler.keysEmpty();
             core.log()
                     .notice("Done loading RDB, keys loaded: " + keysLoaded() + ", keys expired: " + keysExpired()
-                            + ".");
+                            + empty + ".");
             end(State.LOADED);
         }
         return true;
