@@ -24,7 +24,7 @@ public interface ScriptControl {
     /// @throws ErrorReply it may not run, or has failed
     void run(Invocation in, ScriptCode code, List<byte[]> keys, List<byte[]> arguments);
 
-    /// Whether scripts may call DEBUG, which else is refused to them: DEBUG SET-DISABLE-DENY-SCRIPTS.
+    /// Whether scripts may call DEBUG and CLIENT LIST, which else are refused to them: DEBUG SET-DISABLE-DENY-SCRIPTS.
     void allowDebug(boolean wanted);
 
     /// Null where nothing runs.

@@ -114,7 +114,7 @@ final class ScriptRun implements ScriptHost {
         if (!spec.takes(request.count())) {
             throw new ErrorReply("ERR Wrong number of args calling Redis command from script");
         }
-        if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && spec.name().equals("debug"))) {
+        if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && isForDebugging(spec))) {
             throw new ErrorReply("ERR This Redis command is not allowed from script");
         }
         core.access().requireInScript(caller, spec, request);
@@ -140,6 +140,10 @@ final class ScriptRun implements ScriptHost {
         if (!beganWithMemory && spec.has(CommandFlag.DENYOOM)) {
             throw ErrorReply.outOfMemory();
         }
+    }
+
+    private static boolean isForDebugging(CommandSpec spec) {
+        return spec.name().equals("debug") || spec.name().equals("client|list");
     }
 
     @Override

@@ -305,6 +305,7 @@ final class ScriptsTest {
         client.send("DEBUG SET-DISABLE-DENY-SCRIPTS 1");
 
         assertThat(eval("return redis.call('DEBUG','PROTOCOL','integer')")).isEqualTo(":12345");
+        assertThat(eval("return redis.call('CLIENT','LIST')")).contains("cmd=eval");
         assertThat(eval("return redis.call('BLPOP','x',0)")).startsWith("-ERR This Redis command is not allowed");
     }
 

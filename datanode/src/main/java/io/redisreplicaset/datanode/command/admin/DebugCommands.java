@@ -260,7 +260,7 @@ final class DebugCommands {
                 PAUSE-CRON <0|1>
                     Whether the work that is done by the clock rests.
                 SET-DISABLE-DENY-SCRIPTS <0|1>
-                    Whether scripts may call DEBUG.
+                    Whether scripts may call DEBUG and CLIENT LIST.
                 """);
     }
 }
