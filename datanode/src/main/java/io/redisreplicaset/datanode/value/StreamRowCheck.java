@@ -48,8 +48,10 @@ final class StreamRowCheck {
         long flags = number();
         StreamId id = new StreamId(base.millis() + number(), base.sequence() + number());
         boolean isDeleted = (flags & StreamRow.DELETED) != 0;
+        // Trimming goes by the ids of deleted entries too. After XSETID, lower ids may follow a deleted one.
+        isSound &= !hasEntry || id.isAfter(last);
         if (!isDeleted) {
-            isSound &= hasEntry ? id.isAfter(last) : !id.isBefore(base);
+            isSound &= !id.isBefore(base);
             hasEntry = true;
             last = id;
         }

@@ -27,8 +27,10 @@ public record FilledStream(StreamFiller filler, LongSupplier offset, Whole whole
     }
 
     @Override
-    public void past(StreamId last, StreamId highestDeleted, long added) throws RdbFormatException {
+    public void past(long length, StreamId last, StreamId highestDeleted, long added) throws RdbFormatException {
         require(filler.past(last, highestDeleted, added), "a last id behind all entries", last.toString());
+        long counted = filler.stream().size();
+        require(length == counted, "a length of " + counted + " entries", Long.toUnsignedString(length));
     }
 
     @Override

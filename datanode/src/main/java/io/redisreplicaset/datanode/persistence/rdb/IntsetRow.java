@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
-/// An intset: a set of whole numbers, all of one width.
+/// An intset: a set of whole numbers, all of one width, the lowest first.
 final class IntsetRow implements ElementRow {
     private final RowBytes bytes;
     private final int width;
     private long left;
+    private boolean hasLast;
+    private long last;
 
     IntsetRow(RowBytes bytes) throws RdbFormatException {
         this.bytes = bytes;
@@ -18,10 +20,17 @@ final class IntsetRow implements ElementRow {
     @Override
     public boolean next(RdbString into) throws RdbFormatException {
         if (left == 0) {
+            bytes.requireEnd();
             return false;
         }
         left--;
-        into.of(bytes.whole(width));
+        long number = bytes.whole(width);
+        if (hasLast && number <= last) {
+            throw bytes.damaged("a number above " + last, "" + number);
+        }
+        hasLast = true;
+        last = number;
+        into.of(number);
         return true;
     }
 }

@@ -4,22 +4,44 @@ package io.redisreplicaset.datanode.persistence.rdb;
 ///
 /// @see <a href="https://github.com/antirez/listpack/blob/master/listpack.md">the listpack specification</a>
 final class ListpackRow implements ElementRow {
-    private static final int HEADER = 6;
     private static final int END = 0xFF;
 
+    /// In place of the number of elements: there are more than the header can tell.
+    private static final int MANY = 0xFFFF;
+
     private final RowBytes bytes;
+    private final long noted;
+    private int elements;
 
     ListpackRow(RowBytes bytes) throws RdbFormatException {
         this.bytes = bytes;
-        bytes.skip(HEADER);
+        bytes.readOwnLength();
+        this.noted = bytes.whole(Short.BYTES) & MANY;
     }
 
     @Override
     public boolean next(RdbString into) throws RdbFormatException {
         int kind = bytes.unsigned();
         if (kind == END) {
+            bytes.requireEnd();
+            if (noted != MANY) {
+                bytes.requireSame("the number of elements", elements, noted);
+            }
             return false;
         }
+        int size = read(kind, into);
+        // Seven bits in each byte, the highest first; all bytes but the first have their eighth bit set.
+        int more = 0;
+        for (int i = backLength(size) - 1; i >= 0; i--) {
+            bytes.requireSame("a byte of the element's length", ((size >>> (7 * i)) & 0x7F) | more, bytes.unsigned());
+            more = 0x80;
+        }
+        elements++;
+        return true;
+    }
+
+    /// @return the bytes that the element takes, without the length after it
+    private int read(int kind, RdbString into) throws RdbFormatException {
         int size = 1;
         if (kind < 0x80) {
             into.of(kind);
@@ -49,8 +71,7 @@ final class ListpackRow implements ElementRow {
             into.of(bytes.whole(width));
             size += width;
         }
-        bytes.skip(backLength(size));
-        return true;
+        return size;
     }
 
     /// Bytes of the length that stands after an element, for who reads backwards.

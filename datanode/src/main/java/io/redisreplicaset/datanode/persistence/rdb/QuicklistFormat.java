@@ -50,6 +50,9 @@ final class QuicklistFormat {
                 }
                 return Token.STRING;
             }
+            if (in.string().length() == 0) {
+                throw new RdbFormatException(in.offset(), "a row or a large element of a list", "no bytes");
+            }
             if (kind == PLAIN) {
                 hearer.next(in.string());
             } else {

@@ -54,8 +54,8 @@ final class RdbInput {
 
     private final Crc64 checksum = new Crc64();
 
-    /// No string is gathered that is longer.
-    private final long mostGatheredBytes;
+    /// No string is read that is longer.
+    private final long mostStringBytes;
 
     /// What was fed and is not read yet stands here, from `at` to `end`.
     private byte[] window = new byte[0];
@@ -88,10 +88,9 @@ final class RdbInput {
         this(MAX_STRING_BYTES);
     }
 
-    /// @param mostGatheredBytes a longer string is refused, unless it is taken in parts: a few packed bytes can be
-    ///     more than the heap holds
-    RdbInput(long mostGatheredBytes) {
-        this.mostGatheredBytes = mostGatheredBytes;
+    /// @param mostStringBytes a longer string is refused: a few packed bytes can be more than the heap holds
+    RdbInput(long mostStringBytes) {
+        this.mostStringBytes = mostStringBytes;
     }
 
     /// Takes the next bytes. Their array is the caller's again when this returns.
@@ -310,6 +309,10 @@ final class RdbInput {
                     "at most " + most + " bytes out of " + bytes + " packed ones",
                     Long.toUnsignedString(length));
         }
+        if (length > mostStringBytes) {
+            throw new RdbFormatException(
+                    stringOffset, "a string of at most " + mostStringBytes + " bytes", length + " bytes");
+        }
         isInString = true;
         bytesLeft = (int) bytes;
         stringLength = (int) length;
@@ -353,10 +356,6 @@ final class RdbInput {
 
     /// Reads a string whole. One that is there as a whole stays where it is; otherwise its parts are gathered.
     private boolean gather() throws RdbFormatException {
-        if (stringLength > mostGatheredBytes) {
-            throw new RdbFormatException(
-                    stringOffset, "a string of at most " + mostGatheredBytes + " bytes", stringLength + " bytes");
-        }
         while (readPart()) {
             if (!isInString && gatheredLength == 0) {
                 return true;

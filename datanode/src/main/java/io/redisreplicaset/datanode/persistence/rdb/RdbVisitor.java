@@ -88,7 +88,7 @@ public interface RdbVisitor {
             public void row(StreamId base, byte[] listpack) {}
 
             @Override
-            public void past(StreamId last, StreamId highestDeleted, long added) {}
+            public void past(long length, StreamId last, StreamId highestDeleted, long added) {}
 
             @Override
             public void group(byte[] name, StreamId last, boolean isCounted, long read) {}
@@ -109,8 +109,9 @@ public interface RdbVisitor {
         /// A row of entries, whose ids count from a base. It is sound.
         void row(StreamId base, byte[] listpack) throws RdbFormatException;
 
+        /// @param length how many entries the rows are said to hold
         /// @param added how many entries there ever were, or -1 where nobody knows
-        void past(StreamId last, StreamId highestDeleted, long added) throws RdbFormatException;
+        void past(long length, StreamId last, StreamId highestDeleted, long added) throws RdbFormatException;
 
         /// @param isCounted whether it is known how many entries came up to the group's last one
         void group(byte[] name, StreamId last, boolean isCounted, long read) throws RdbFormatException;

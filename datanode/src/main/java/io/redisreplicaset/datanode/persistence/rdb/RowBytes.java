@@ -27,6 +27,31 @@ final class RowBytes {
         return new RdbFormatException(endOffset, wanted + " at byte " + (at - start) + " of a packed value", got);
     }
 
+    /// How many bytes were read.
+    int position() {
+        return at - start;
+    }
+
+    /// Refuses a row that says something else of itself than what is there. This node needs none of these numbers, but
+    /// a redis-server that is its replica gets the bytes of a RESTORE as they came, and believes them.
+    void requireSame(String what, long found, long noted) throws RdbFormatException {
+        if (found != noted) {
+            throw damaged(found + " as " + what, "" + noted);
+        }
+    }
+
+    /// Reads the four bytes in which a row notes its own length.
+    void readOwnLength() throws RdbFormatException {
+        requireSame("the number of bytes", end - start, whole(Integer.BYTES));
+    }
+
+    /// Refuses bytes after the last element.
+    void requireEnd() throws RdbFormatException {
+        if (at != end) {
+            throw damaged("the end of the row", (end - at) + " more bytes");
+        }
+    }
+
     int unsigned() throws RdbFormatException {
         require(1);
         return array[at++] & 0xFF;

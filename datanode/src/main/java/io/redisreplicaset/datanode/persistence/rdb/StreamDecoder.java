@@ -107,7 +107,8 @@ final class StreamDecoder extends ValueDecoder {
             case PAST -> {
                 groups = count(numbers[last], in);
                 StreamId deleted = hasPast ? new StreamId(numbers[5], numbers[6]) : StreamId.FIRST;
-                hearer.past(new StreamId(numbers[1], numbers[2]), deleted, hasPast ? numbers[7] : GroupReader.UNKNOWN);
+                long added = hasPast ? numbers[7] : GroupReader.UNKNOWN;
+                hearer.past(numbers[0], new StreamId(numbers[1], numbers[2]), deleted, added);
             }
             case GROUP -> {
                 groups--;

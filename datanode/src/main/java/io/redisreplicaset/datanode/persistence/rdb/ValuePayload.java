@@ -85,7 +85,7 @@ public final class ValuePayload {
 
     /// Tells a visitor of the value, which is of no key. Version and checksum are not looked at.
     ///
-    /// @param mostElementBytes no element of it may be longer: each is unpacked whole
+    /// @param mostElementBytes neither a string nor an element may be longer
     /// @throws RdbFormatException this is no value that this node can hold; the visitor may have heard a part of it
     public static void read(byte[] bytes, int offset, int length, long mostElementBytes, RdbVisitor visitor)
             throws RdbFormatException {

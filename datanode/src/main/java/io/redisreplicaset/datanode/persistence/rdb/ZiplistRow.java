@@ -6,22 +6,40 @@ final class ZiplistRow implements ElementRow {
     private static final int END = 0xFF;
     private static final int LONG_LENGTH_BEFORE = 0xFE;
 
+    /// In place of the number of elements: there are more than the header can tell.
+    private static final int MANY = 0xFFFF;
+
     private final RowBytes bytes;
+    private final long notedLastAt;
+    private final long noted;
+    private int lastAt = HEADER;
+    private int elements;
 
     ZiplistRow(RowBytes bytes) throws RdbFormatException {
         this.bytes = bytes;
-        bytes.skip(HEADER);
+        bytes.readOwnLength();
+        this.notedLastAt = bytes.whole(Integer.BYTES);
+        this.noted = bytes.whole(Short.BYTES) & MANY;
     }
 
     @Override
     public boolean next(RdbString into) throws RdbFormatException {
-        int lengthBefore = bytes.unsigned();
+        int at = bytes.position();
+        long lengthBefore = bytes.unsigned();
         if (lengthBefore == END) {
+            bytes.requireSame("the place of the last element", lastAt, notedLastAt);
+            bytes.requireEnd();
+            if (noted != MANY) {
+                bytes.requireSame("the number of elements", elements, noted);
+            }
             return false;
         }
         if (lengthBefore == LONG_LENGTH_BEFORE) {
-            bytes.skip(Integer.BYTES);
+            lengthBefore = bytes.whole(Integer.BYTES);
         }
+        bytes.requireSame("the length of the element before", at - lastAt, lengthBefore);
+        lastAt = at;
+        elements++;
         int kind = bytes.unsigned();
         switch (kind >>> 6) {
             case 0 -> bytes.string(kind & 0x3F, into);

@@ -5,18 +5,27 @@ final class ZipmapRow implements ElementRow {
     private static final int END = 0xFF;
     private static final int LONG_LENGTH = 0xFE;
 
+    /// In place of the number of fields: there are more than the header can tell.
+    private static final int MANY = 0xFE;
+
     private final RowBytes bytes;
+    private final int noted;
+    private int fields;
     private boolean isValue;
 
     ZipmapRow(RowBytes bytes) throws RdbFormatException {
         this.bytes = bytes;
-        bytes.skip(1);
+        this.noted = bytes.unsigned();
     }
 
     @Override
     public boolean next(RdbString into) throws RdbFormatException {
         int length = bytes.unsigned();
         if (length == END && !isValue) {
+            bytes.requireEnd();
+            if (noted != MANY) {
+                bytes.requireSame("the number of fields", fields, noted);
+            }
             return false;
         }
         if (length == LONG_LENGTH) {
@@ -25,6 +34,7 @@ final class ZipmapRow implements ElementRow {
         int unused = isValue ? bytes.unsigned() : 0;
         bytes.string(length, into);
         bytes.skip(unused);
+        fields += isValue ? 1 : 0;
         isValue = !isValue;
         return true;
     }

@@ -72,7 +72,7 @@ final class StreamFormatTest {
         }
 
         @Override
-        public void past(StreamId last, StreamId highestDeleted, long added) {
+        public void past(long length, StreamId last, StreamId highestDeleted, long added) {
             assertThat(filler.past(last, highestDeleted, added)).isTrue();
         }
 
