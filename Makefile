@@ -73,6 +73,10 @@ clients: build ## Take redis-py, ioredis and go-redis on a tour of the node: eve
 bench: build ## Measure the node against redis-server in the same run, some ten minutes (ARGS=--help: options).
 	@config/bench/throughput $(ARGS)
 
+.PHONY: bench-parts
+bench-parts: $(BUILT) ## Measure parser, table, tree and dispatch by themselves with JMH, some four minutes (ARGS=-h: options).
+	@config/bench/parts $(ARGS)
+
 .PHONY: bench-failover
 bench-failover: build ## Measure the failover against Sentinel, in the same run.
 	@config/bench/failover $(ARGS)

@@ -356,6 +356,17 @@
       </build>
     </profile>
     <profile>
+      <!-- What config/bench/parts fetches. No module is built with it. -->
+      <id>jmh</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>jmh-generator-annprocess</artifactId>
+          <version>${jmh.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- The tests on a whole Kubernetes, and they alone. -->
       <id>e2e</id>
       <build>

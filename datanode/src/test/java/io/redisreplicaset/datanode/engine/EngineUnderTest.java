@@ -76,7 +76,11 @@ public final class EngineUnderTest {
     }
 
     private EngineUnderTest(RandomGenerator random, boolean isMember, int mostReplyBytes, String... configuration) {
-        Memory memory = CheckedMemory.reserve();
+        this(CheckedMemory.reserve(), random, isMember, mostReplyBytes, configuration);
+    }
+
+    private EngineUnderTest(
+            Memory memory, RandomGenerator random, boolean isMember, int mostReplyBytes, String... configuration) {
         core = new EngineCore(
                 settings(configuration),
                 clock,
@@ -115,6 +119,14 @@ public final class EngineUnderTest {
     /// One that has little heap: a reply may have so many bytes, at least 16 KiB.
     public static EngineUnderTest withReplyBytes(int most, String... configuration) {
         return new EngineUnderTest(new Random(1), false, most, configuration);
+    }
+
+    /// For the benchmarks in `config/bench/jmh`: an engine on the caller's memory, which keeps no history.
+    public static EngineUnderTest withoutHistory(Memory memory) {
+        EngineUnderTest node = new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE);
+        node.cursor.close();
+        node.core.stream().forget();
+        return node;
     }
 
     private static Settings settings(String... lines) {
