@@ -231,6 +231,12 @@ final class Allocator {
         return c == SpanTable.RUN ? (long) table.count(span) << Images.SHIFT : classes.bytes(c);
     }
 
+    long sizeFor(long bytes) {
+        return bytes > SizeClasses.MAX_BYTES
+                ? (bytes + Images.SIZE - 1) & -Images.SIZE
+                : classes.bytes(classes.of(bytes));
+    }
+
     /// Whether a stretch of bytes lies within one piece in use.
     boolean isInUse(long at, long length) {
         int span = (int) (at >>> Spans.SHIFT);

@@ -201,6 +201,11 @@ public class Memory implements DataReader, AutoCloseable {
         return allocator.sizeOf(reference);
     }
 
+    /// The size of the smallest piece that has room for so many bytes.
+    public final long sizeFor(long bytes) {
+        return allocator.sizeFor(bytes);
+    }
+
     /// Makes sure that the next command can allocate so many bytes, whatever their pieces. A snapshot that is in
     /// the way ends.
     ///

@@ -7,27 +7,48 @@ import io.redisreplicaset.datanode.memory.Memory;
 ///
 /// A change may move the row to another piece: then [#reference] is another, and whoever holds it has to note that.
 /// Offsets before the changed place stay; each method returns where to go on.
+///
+/// A row begins where its piece does, unless it was made by [#createBehindGap]: then its holder notes the [#gap], too.
 public final class Packed extends PackedReader {
     private static final int NOTHING = 7;
 
     /// A row up to here is copied as a whole where a change in place would cost a running snapshot an image.
     private static final int CHEAPER_THAN_AN_IMAGE = 2048;
 
-    /// A row that leaves more than half of its piece unused, and more than this, moves to a smaller one.
+    /// A row that shrinks and leaves more than half of its piece unused, and more than this, moves to a smaller one.
     private static final int MOST_UNUSED = 32;
 
     private final Memory memory;
     private int reference;
 
     public Packed(Memory memory, int reference) {
-        super(memory, reference);
+        this(memory, reference, 0);
+    }
+
+    public Packed(Memory memory, int reference, long gap) {
+        super(memory, reference, gap);
         this.memory = memory;
         this.reference = reference;
     }
 
     /// Makes an empty row.
     public static Packed create(Memory memory) {
-        Packed packed = new Packed(memory, memory.allocate(NOTHING));
+        return create(memory, NOTHING);
+    }
+
+    /// Makes an empty row that can grow to so many bytes without moving.
+    public static Packed create(Memory memory, int roomBytes) {
+        return empty(memory, memory.allocate(Math.max(NOTHING, roomBytes)), 0);
+    }
+
+    /// Makes an empty row at the end of its piece. [#prepend] can fill it up to so many bytes, and moves no element.
+    public static Packed createBehindGap(Memory memory, int roomBytes) {
+        int piece = memory.allocate(Math.max(NOTHING, roomBytes));
+        return empty(memory, piece, memory.sizeOf(piece) - NOTHING);
+    }
+
+    private static Packed empty(Memory memory, int piece, long gap) {
+        Packed packed = new Packed(memory, piece, gap);
         packed.write(NOTHING, 0);
         memory.putByte(packed.start + HEADER, (byte) PackedElement.END);
         return packed;
@@ -42,6 +63,11 @@ public final class Packed extends PackedReader {
 
     public int reference() {
         return reference;
+    }
+
+    /// Free bytes of the piece before the row. Every change but [#prepend] leaves none.
+    public long gap() {
+        return start - memory.at(reference);
     }
 
     private void write(int length, int size) {
@@ -59,6 +85,22 @@ public final class Packed extends PackedReader {
         change(place, 0, element.length, sizeAfter(1));
         memory.copyIn(element.bytes, 0, start + place, element.length);
         return place;
+    }
+
+    /// Puts a value before all elements: into the gap, where that is large enough.
+    public void prepend(byte[] value, int offset, int length) {
+        PackedElement element = new PackedElement(length);
+        element.encode(value, offset, length);
+        int size = sizeAfter(1);
+        if (element.length <= gap()) {
+            int changed = length() + element.length;
+            start -= element.length;
+            memory.willWrite(start, (long) HEADER + element.length);
+            write(changed, size);
+        } else {
+            change(HEADER, 0, element.length, size);
+        }
+        memory.copyIn(element.bytes, 0, start + HEADER, element.length);
     }
 
     public int insertAfter(int at, byte[] value, int offset, int length) {
@@ -124,9 +166,10 @@ public final class Packed extends PackedReader {
         int rest = length - at - removed;
         long room = memory.sizeOf(reference);
         boolean isInPlace = changed <= room
-                && changed + MOST_UNUSED >= room / 2
-                && (length > CHEAPER_THAN_AN_IMAGE || memory.isFreeToWrite(start, changed));
+                && (added >= removed || changed + MOST_UNUSED >= room / 2)
+                && (length > CHEAPER_THAN_AN_IMAGE || memory.isFreeToWrite(memory.at(reference), changed));
         if (isInPlace) {
+            closeGap(length);
             memory.willWrite(start, HEADER);
             memory.willWrite(start + at, (long) changed - at);
             if (removed != added) {
@@ -142,6 +185,15 @@ public final class Packed extends PackedReader {
             start = to;
         }
         write(changed, size);
+    }
+
+    private void closeGap(int length) {
+        long piece = memory.at(reference);
+        if (start != piece) {
+            memory.willWrite(piece, length);
+            memory.copy(start, piece, length);
+            start = piece;
+        }
     }
 
     /// Moves all from an element on into a new row.
@@ -177,6 +229,16 @@ public final class Packed extends PackedReader {
         return copy;
     }
 
+    /// Moves the row to a smaller piece where there is one that holds it.
+    public void fit() {
+        if (memory.sizeFor(length()) < memory.sizeOf(reference)) {
+            Packed fitting = copy();
+            free();
+            reference = fitting.reference;
+            start = fitting.start;
+        }
+    }
+
     public void free() {
         memory.free(reference);
     }
@@ -186,8 +248,9 @@ public final class Packed extends PackedReader {
     /// @return its reference, which its holder has to note
     public int compact() {
         if (memory.isSparse(reference)) {
+            long gap = gap();
             reference = memory.move(reference);
-            start = memory.at(reference);
+            start = memory.at(reference) + gap;
         }
         return reference;
     }

@@ -20,8 +20,13 @@ public class PackedReader {
     long start;
 
     public PackedReader(DataReader data, int reference) {
+        this(data, reference, 0);
+    }
+
+    /// @param gap what [Packed#gap] told
+    public PackedReader(DataReader data, int reference, long gap) {
         this.data = data;
-        this.start = data.at(reference);
+        this.start = data.at(reference) + gap;
     }
 
     /// Bytes of the whole row: those are a listpack as Redis writes it into its dumps.

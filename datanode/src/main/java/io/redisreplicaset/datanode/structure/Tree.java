@@ -12,7 +12,7 @@ import java.util.function.IntUnaryOperator;
 /// and works with positions alone; a stream takes the first id of each of its packed rows as the number. An entry
 /// may have a *weight*: how many elements its record holds, where that is a [Packed] row. Positions count elements.
 ///
-/// All changes go through [TreeCursor].
+/// All changes go through [TreeCursor], or [TreeEnd].
 public final class Tree {
     private final Memory memory;
     private final TreePath path;

@@ -12,6 +12,7 @@
 /// | [KeyLayout], [KeyHash] | where a record has its key, and how keys are hashed |
 /// | [PackedReader], [TableWalk], [TreeWalk] | all that a block holds, now or in a snapshot: dumps, copies, digests |
 /// | [TreeCursor], [Order] | a place in a tree, that survives changes; how a place is found by order |
+/// | [TreeEnd] | the short way to the first or last entry of a tree |
 /// | [Places] | references to draw samples from: the keys that expire |
 /// | [Databases] | tables by number: SELECT, SWAPDB, FLUSHDB |
 /// | `ArrayReader` | a row that is not in the memory yet |

@@ -109,7 +109,7 @@ public abstract class ElementWalk {
             this.data = data;
             this.rows = Tree.walk(data, root);
             rows.next(); // a list has an element
-            this.row = new PackedReader(data, rows.record());
+            this.row = new PackedReader(data, rows.record(), rows.number());
         }
 
         @Override
@@ -121,7 +121,7 @@ public abstract class ElementWalk {
         public boolean next() {
             at = at == 0 ? row.first() : row.next(at);
             if (at == 0 && rows.next()) {
-                row = new PackedReader(data, rows.record());
+                row = new PackedReader(data, rows.record(), rows.number());
                 at = row.first();
             }
             return at != 0;

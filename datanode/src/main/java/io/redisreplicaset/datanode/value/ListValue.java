@@ -3,11 +3,18 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.structure.Packed;
 import io.redisreplicaset.datanode.structure.Tree;
 import io.redisreplicaset.datanode.structure.TreeCursor;
+import io.redisreplicaset.datanode.structure.TreeEnd;
 
 /// A list. It stands in one row while it is small, then in many, which a tree finds by position.
+///
+/// The rows at the head of a long list fill from their end, so that LPUSH moves no element. The number of a row's entry
+/// in the tree is the [Packed#gap] that is left.
 public final class ListValue extends Compound {
     /// Most bytes that an element takes beside its own.
     private static final int AROUND_ELEMENT = 11;
+
+    /// From so many rows on, a new outer row gets all its room at once: a sixteenth of the list, or less.
+    private static final int ROWS_OF_A_LONG_LIST = 16;
 
     /// Hears of elements.
     @FunctionalInterface
@@ -34,7 +41,11 @@ public final class ListValue extends Compound {
     }
 
     private Packed row(TreeCursor cursor) {
-        return new Packed(memory, cursor.record());
+        return new Packed(memory, cursor.record(), cursor.number());
+    }
+
+    private static void note(TreeCursor cursor, Packed changed) {
+        cursor.replace(changed.gap(), changed.reference(), changed.size());
     }
 
     private Tree tree() {
@@ -77,7 +88,48 @@ public final class ListValue extends Compound {
             }
             becomeTree();
         }
-        insertIntoTree(tree(), index, element, offset, length);
+        long size = size();
+        if (size > 0 && (index == 0 || index == size)) {
+            push(index == 0 ? TreeEnd.FIRST : TreeEnd.LAST, element, offset, length);
+        } else {
+            insertIntoTree(tree(), index, element, offset, length);
+        }
+    }
+
+    private void push(TreeEnd end, byte[] element, int offset, int length) {
+        Packed row = end.row(memory, root());
+        if (!hasRoom(row, length)) {
+            pushIntoNewRow(end, element, offset, length);
+            return;
+        }
+        int before = row.reference();
+        if (end == TreeEnd.FIRST) {
+            row.prepend(element, offset, length);
+        } else {
+            row.insertBefore(0, element, offset, length);
+        }
+        end.grew(memory, root(), before, row);
+    }
+
+    /// A row that grows from nothing moves through some forty sizes of pieces. In a long list the new row gets as much
+    /// room as its full neighbour needed, and the neighbour gives back what it did not need.
+    private void pushIntoNewRow(TreeEnd end, byte[] element, int offset, int length) {
+        TreeCursor cursor = tree().at(end == TreeEnd.FIRST ? 0 : size() - 1);
+        Packed full = row(cursor);
+        full.fit();
+        note(cursor, full);
+        // A row of one element may have any length, and tells nothing of the next row.
+        boolean takesRoomAhead = full.size() > 1 && size() >= (long) ROWS_OF_A_LONG_LIST * full.size();
+        int roomBytes = takesRoomAhead ? full.length() : 0;
+        if (end == TreeEnd.FIRST) {
+            Packed row = Packed.createBehindGap(memory, roomBytes);
+            row.prepend(element, offset, length);
+            cursor.insertBefore(row.gap(), row.reference(), 1);
+        } else {
+            Packed row = Packed.create(memory, roomBytes);
+            row.insertBefore(0, element, offset, length);
+            cursor.insertAfter(0, row.reference(), 1);
+        }
     }
 
     private void becomeTree() {
@@ -97,7 +149,7 @@ public final class ListValue extends Compound {
             Packed row = row(before);
             if (hasRoom(row, length)) {
                 row.insertBefore(0, element, offset, length);
-                before.replace(0, row.reference(), row.size());
+                note(before, row);
                 return;
             }
         }
@@ -106,12 +158,12 @@ public final class ListValue extends Compound {
             int inRow = (int) (index - here.position());
             if (hasRoom(row, length)) {
                 row.insertBefore(row.at(inRow), element, offset, length);
-                here.replace(0, row.reference(), row.size());
+                note(here, row);
                 return;
             }
             if (!isBetween) {
                 Packed rest = row.split(row.at(inRow));
-                here.replace(0, row.reference(), row.size());
+                note(here, row);
                 here.insertAfter(0, rest.reference(), rest.size());
                 here.next();
             }
@@ -183,7 +235,7 @@ public final class ListValue extends Compound {
         if (cursor == null) {
             lies(Encoding.SHORT_LIST, row.reference());
         } else {
-            cursor.replace(0, row.reference(), row.size());
+            note(cursor, row);
         }
     }
 
@@ -211,7 +263,7 @@ public final class ListValue extends Compound {
                 cursor.remove();
             } else {
                 row.remove(row.at(inRow), removed);
-                cursor.replace(0, row.reference(), size - removed);
+                note(cursor, row);
                 joinNext(tree, cursor, row);
             }
             left -= removed;
@@ -231,7 +283,7 @@ public final class ListValue extends Compound {
             row.appendAll(other);
             other.free();
             next.remove();
-            cursor.replace(0, row.reference(), row.size());
+            note(cursor, row);
         }
     }
 
@@ -258,7 +310,7 @@ public final class ListValue extends Compound {
         long bytes = 0;
         for (TreeCursor cursor = tree().at(0); elements < samples && !cursor.isAtEnd(); cursor.next()) {
             elements += cursor.weight();
-            bytes += memory.sizeOf(cursor.record());
+            bytes += memory.sizeFor(row(cursor).length()); // only outer rows have room ahead
         }
         return memory.sizeOf(root()) + (long) ((double) bytes / Math.max(1, elements) * size());
     }

@@ -42,6 +42,21 @@ final class PackedTest {
         return elements;
     }
 
+    @Test
+    void prepending_fills_the_gap_and_another_change_closes_it() {
+        Packed row = Packed.createBehindGap(memory, 64);
+        row.prepend(ascii("b"), 0, 1);
+        memory.endCommand();
+        row.prepend(ascii("a"), 0, 1);
+        memory.endCommand();
+        assertThat(row.gap() + row.length()).isEqualTo(64);
+        assertThat(read(new PackedReader(memory, row.reference(), row.gap()))).containsExactly("a", "b");
+
+        row.append(ascii("c"));
+
+        assertThat(read(new PackedReader(memory, row.reference()))).containsExactly("a", "b", "c");
+    }
+
     private String randomValue() {
         return switch (random.nextInt(8)) {
             case 0 -> Long.toString(random.nextInt(-200, 200));

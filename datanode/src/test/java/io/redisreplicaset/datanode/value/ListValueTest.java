@@ -21,8 +21,28 @@ final class ListValueTest {
         assertThat(new Trial(2).run(memories)).containsExactlyInAnyOrder(Encoding.SHORT_LIST, Encoding.LIST);
     }
 
-    private static final class Trial extends ValueTrial<ListValue> {
-        private final List<String> elements = new ArrayList<>();
+    @ParameterizedTest
+    @EnumSource
+    void is_like_a_list_where_it_is_long_enough_to_take_room_ahead(Memories memories) {
+        Trial longLists = new Trial(0) {
+            @Override
+            ListValue create(ValueParts parts) {
+                parts.limits().lists(5);
+                ListValue list = super.create(parts);
+                for (int i = 0; i < 300; i++) {
+                    elements.addFirst(element());
+                    list.addFirst(
+                            bytes(elements.getFirst()), 0, elements.getFirst().length());
+                }
+                return list;
+            }
+        };
+
+        assertThat(longLists.run(memories)).containsExactly(Encoding.LIST);
+    }
+
+    private static class Trial extends ValueTrial<ListValue> {
+        final List<String> elements = new ArrayList<>();
 
         private final int aloneBytes;
 

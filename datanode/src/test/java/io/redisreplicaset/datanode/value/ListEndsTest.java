@@ -1,0 +1,112 @@
+package io.redisreplicaset.datanode.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.redisreplicaset.datanode.memory.CheckedMemory;
+import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.View;
+import io.redisreplicaset.datanode.structure.KeyHash;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What pushing costs, at the head and at the tail.
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
+final class ListEndsTest {
+    /// An element of 64 bytes takes 67 in a row, of which 122 fill 8 KiB.
+    private static final byte[] ELEMENT = new byte[64];
+
+    private static final int A_ROW = 122;
+    private static final int ROW_BYTES = 8192;
+
+    private final Memory memory = CheckedMemory.reserve();
+    private final PackingLimits limits = new PackingLimits();
+    private final ListValue list = ListValue.create(new ValueParts(memory, new KeyHash(1, 2), limits));
+    private final boolean isAtHead;
+
+    ListEndsTest(boolean isAtHead) {
+        this.isAtHead = isAtHead;
+    }
+
+    @AfterEach
+    void close() {
+        memory.close();
+    }
+
+    private void push(int count, byte[] element) {
+        for (int i = 0; i < count; i++) {
+            list.insert(isAtHead ? 0 : list.size(), element, 0, element.length);
+            memory.endCommand();
+        }
+    }
+
+    @Test
+    void the_outer_row_of_a_long_list_fills_without_moving() {
+        push(20 * A_ROW + 1, ELEMENT);
+        long before = memory.usedBytes();
+
+        push(A_ROW - 1, ELEMENT);
+
+        assertThat(memory.usedBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void a_list_of_few_rows_takes_no_room_ahead() {
+        push(3 * A_ROW + 1, ELEMENT);
+
+        assertThat(memory.usedBytes()).isLessThan(3 * ROW_BYTES + 1024);
+    }
+
+    @Test
+    void a_row_that_ends_early_gives_its_room_back() {
+        push(20 * A_ROW + 1, ELEMENT);
+
+        push(1, new byte[ROW_BYTES - 20]);
+
+        assertThat(memory.usedBytes()).isLessThan(21 * ROW_BYTES + 1024);
+    }
+
+    @Test
+    void room_ahead_does_not_mislead_the_estimate_of_memory() {
+        push(20 * A_ROW + 5, ELEMENT);
+
+        assertThat(list.bytes(5)).isCloseTo(memory.usedBytes(), withinPercentage(10));
+    }
+
+    @Test
+    void a_snapshot_does_not_see_what_fills_the_room_later() {
+        push(20 * A_ROW + 5, ELEMENT);
+        View snapshot = memory.beginSnapshot(1 << 20);
+
+        push(A_ROW, ValueTrial.bytes("later"));
+        list.remove(0, 1);
+
+        List<byte[]> seen = new ArrayList<>();
+        for (ElementWalk walk = ElementWalk.of(snapshot, list.encoding(), list.root()); walk.next(); ) {
+            seen.add(walk.element());
+        }
+        assertThat(seen).hasSize(20 * A_ROW + 5).containsOnly(ELEMENT);
+    }
+
+    @Test
+    void every_element_is_found_by_its_index_in_a_tree_of_three_levels() {
+        limits.lists(3);
+        List<String> pushed = new ArrayList<>();
+        for (int i = 0; i < 3000; i++) {
+            pushed.add(i + "-".repeat(i % 23));
+            push(1, ValueTrial.bytes(pushed.getLast()));
+        }
+
+        List<String> found = new ArrayList<>();
+        for (long index = 0; index < list.size(); index++) {
+            found.add(ValueTrial.text(list.get(index)));
+        }
+
+        assertThat(found).isEqualTo(isAtHead ? pushed.reversed() : pushed);
+    }
+}
