@@ -126,6 +126,14 @@ public final class EngineUnderTest {
         return new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE, configuration);
     }
 
+    /// For the benchmarks in `config/bench/jmh`: an engine on the caller's memory, which keeps no history.
+    public static EngineUnderTest withoutHistory(Memory memory) {
+        EngineUnderTest node = new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE);
+        node.cursor.close();
+        node.core.stream().forget();
+        return node;
+    }
+
     private static Settings settings(String... lines) {
         SettingsBuilder builder = new SettingsBuilder();
         try {
