@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.Compound;
 import io.redisreplicaset.datanode.value.ElementWalk;
 import io.redisreplicaset.datanode.value.ListValue;
+import io.redisreplicaset.datanode.value.SetValue;
 import io.redisreplicaset.datanode.value.SortedSetValue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -182,6 +183,10 @@ final class SortCommands {
             throw new ErrorReply("ERR One or more scores can't be converted into double");
         }
         Comparator<Sorted> order = isAlphabetic ? BY_TEXT : BY_SCORE;
+        if (isAlphabetic && value instanceof SetValue && options.targetAt() != 0) {
+            // Members of equal weight would be stored in the order of the set, which is another one on each replica.
+            order = order.thenComparing(Sorted::element, Arrays::compareUnsigned);
+        }
         all.sort(options.descends() ? order.reversed() : order);
         List<byte[]> elements = new ArrayList<>(all.size());
         all.forEach(one -> elements.add(one.element));
