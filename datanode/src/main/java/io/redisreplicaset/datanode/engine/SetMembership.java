@@ -58,6 +58,9 @@ public interface SetMembership {
     /// What this node holds can't be believed any more, or was let go to make room for a copy.
     void historyGivenUp();
 
+    /// A command of the history was refused here, and the data are what they were before it.
+    void commandRefused();
+
     /// A message on [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL] came with the stream, or with a
     /// snapshot that was swapped in.
     ///
@@ -141,6 +144,9 @@ public interface SetMembership {
 
         @Override
         public void historyGivenUp() {}
+
+        @Override
+        public void commandRefused() {}
 
         @Override
         public boolean markerApplied(String text, long endOffset) {

@@ -10,6 +10,7 @@ final class HeldHistory {
     private long offset;
     private Intactness intactness;
     private boolean isLost;
+    private boolean hasFallenShort;
 
     HeldHistory(LoadedHistory loaded, boolean isIntact, long promisedEpochAtBoot) {
         marker = loaded.marker();
@@ -63,7 +64,19 @@ final class HeldHistory {
         offset = 0;
         intactness = new Intactness(false, promisedEpoch, nowNanos);
         isLost = true;
+        hasFallenShort = false;
         return true;
+    }
+
+    /// The next command of this history was refused here, and has changed nothing. The data stay what they are said to
+    /// be, but the node is intact only once it has got past that command.
+    void fallShort(long promisedEpoch, long nowNanos) {
+        hasFallenShort = holdsAllThatWasAcked();
+        intactness = new Intactness(false, promisedEpoch, nowNanos);
+    }
+
+    boolean holdsAllThatWasAcked() {
+        return isIntact() || hasFallenShort;
     }
 
     /// It was given up, and nothing has come in its place: whatever the data may be, nobody needs to spare it.

@@ -99,7 +99,7 @@ public final class ReplicaSide {
     /// Whether others may count on what this node holds. If so, it keeps that until all of a copy is here; if not, it
     /// may give it up first, by [#historyGivenUp].
     public boolean mustKeepData() {
-        return node.history.isIntact() && node.history.voters().contains(node.nodeId());
+        return node.history.holdsAllThatWasAcked() && node.history.voters().contains(node.nodeId());
     }
 
     /// Whether a snapshot may replace this node's data; ask before the swap, with what the snapshot says of itself.
@@ -120,5 +120,13 @@ public final class ReplicaSide {
         return node.history.giveUp(node.promises.promisedEpoch(), nowNanos)
                 ? List.of(new Notify(StatusEvent.INTACT))
                 : List.of();
+    }
+
+    /// A command of the history was refused here before it changed anything. The node is not intact, but keeps its data
+    /// until a copy is whole, and tells how far they go: all replicas may have refused that command, and the master may
+    /// die next.
+    public List<Effect> commandRefused(long nowNanos) {
+        node.history.fallShort(node.promises.promisedEpoch(), nowNanos);
+        return List.of(new Notify(StatusEvent.INTACT));
     }
 }

@@ -78,6 +78,11 @@ public class MembershipUnderTest implements SetMembership {
     }
 
     @Override
+    public void commandRefused() {
+        NONE.commandRefused();
+    }
+
+    @Override
     public boolean markerApplied(String text, long endOffset) {
         return NONE.markerApplied(text, endOffset);
     }

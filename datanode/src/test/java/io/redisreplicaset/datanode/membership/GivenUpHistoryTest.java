@@ -125,4 +125,18 @@ final class GivenUpHistoryTest {
                 .hasMessageContaining("setId of the marker");
         assertThat(replica.status().historyEpoch()).isEqualTo(3);
     }
+
+    @Test
+    void a_voter_that_refused_a_command_is_not_intact_but_keeps_and_tells_what_it_holds() {
+        NodeUnderTest node = replicaAt(150);
+
+        node.carryOut(node.node.replica().commandRefused(node.now));
+        node.hearMaster(3, 160);
+
+        assertThat(node.status().intact()).isFalse();
+        assertThat(node.status().offset()).isEqualTo(150);
+        assertThat(node.node.replica().mustKeepData()).isTrue();
+        assertThat(node.node.replica().mayReplaceDataBy(Optional.of(THIRD), 149))
+                .isFalse();
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -44,7 +45,29 @@ final class UnappliedWritesIT {
             assertThat(replica.text("upstreamError")).startsWith("could not ");
             assertThat(replica.text("intact")).isEqualTo("0");
             assertThat(replica.text("synced")).isEqualTo("0");
-            assertThat(replica.text("historyEpoch")).isEqualTo("0");
+            assertThat(replica.text("historyEpoch")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void what_a_replica_acked_before_its_failure_outlives_the_master() throws IOException {
+        try (MemberSet set = withSmallReplica();
+                Wire client = set.node(0).client()) {
+            Member replica = set.node(1);
+            client.say("SET", "key", "value");
+            assertThat(client.say("WAIT", "1", "30000")).isEqualTo("1");
+            client.say("SELECT", "9");
+            client.say("SET", "only-here", "value");
+            // By then a copy has been begun, and has failed.
+            replica.process().awaitLog("MASTER is asked again in");
+
+            set.node(0).process().signal("KILL");
+            replica.fence(2, MemberSet.COORDINATOR);
+            replica.promote(2, MemberSet.COORDINATOR, 1, List.of(replica.nodeId()));
+
+            try (Wire reader = replica.client()) {
+                assertThat(reader.say("GET", "key")).isEqualTo("value");
+            }
         }
     }
 

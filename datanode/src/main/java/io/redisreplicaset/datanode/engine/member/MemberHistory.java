@@ -116,6 +116,11 @@ final class MemberHistory implements SetMembership {
     }
 
     @Override
+    public void commandRefused() {
+        machine.carryOut(replica().commandRefused(core.clock().nanos()));
+    }
+
+    @Override
     public boolean mayReplaceDataBy(Optional<String> marker, long offset) {
         try {
             return replica().mayReplaceDataBy(marker.map(HistoryMarker::parse), offset);

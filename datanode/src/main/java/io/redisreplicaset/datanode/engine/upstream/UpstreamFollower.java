@@ -387,8 +387,10 @@ public final class UpstreamFollower {
     }
 
     private void endOver(UpstreamStream.Obstacle obstacle) {
-        if (obstacle.isInData()) {
-            loads.giveUpHistory();
+        switch (obstacle.kind()) {
+            case FOREIGN_MARKER -> {}
+            case REFUSED -> loads.awaitCopy();
+            case HALF_APPLIED -> loads.giveUpHistory();
         }
         feed(new LinkEvent.Unapplied(obstacle.what()));
     }

@@ -45,6 +45,17 @@ public final class UpstreamLoads {
         membership.historyGivenUp();
     }
 
+    /// Only a copy takes a member past a command that it has refused. Data that others may count on stay until then.
+    void awaitCopy() {
+        if (!membership.mustKeepData()) {
+            giveUpHistory();
+            return;
+        }
+        letGoOfReaders.run();
+        lineage.renew();
+        membership.commandRefused();
+    }
+
     /// A snapshot begins to arrive.
     ///
     /// @param id the history that it is said to be of; empty where the upstream is too old to have one

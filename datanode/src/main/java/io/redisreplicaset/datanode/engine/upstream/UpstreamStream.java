@@ -50,8 +50,16 @@ final class UpstreamStream implements StreamReader.Applier {
     /// Why the stream can't be followed any further.
     ///
     /// @param what goes on after "this node"
-    /// @param isInData a part of it may be in the data, as where the second command of a transaction fails
-    record Obstacle(String what, boolean isInData) {}
+    record Obstacle(String what, Kind kind) {
+        enum Kind {
+            /// The stream is of another history.
+            FOREIGN_MARKER,
+            /// A command has failed, and changed nothing.
+            REFUSED,
+            /// A part of it is in the data, as where the second command of a transaction fails.
+            HALF_APPLIED
+        }
+    }
 
     UpstreamStream(
             EngineCore core, Engine engine, Client client, ReplicationLineage lineage, SetMembership membership) {
@@ -104,7 +112,8 @@ final class UpstreamStream implements StreamReader.Applier {
             noteMarker(request);
             if (marker != null && !membership.mayContinueWith(marker)) {
                 marker = null;
-                obstacle = new Obstacle("can't continue its history with the marker of its master", false);
+                obstacle = new Obstacle(
+                        "can't continue its history with the marker of its master", Obstacle.Kind.FOREIGN_MARKER);
                 return After.STOP;
             }
             requireDatabase(request);
@@ -112,9 +121,12 @@ final class UpstreamStream implements StreamReader.Applier {
                 return After.STOP;
             }
             discarded.clear();
+            long changesBefore = core.stats().dirty;
             UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
             if (failed != null) {
-                report(failed);
+                report(
+                        failed,
+                        core.stats().dirty == changesBefore ? Obstacle.Kind.REFUSED : Obstacle.Kind.HALF_APPLIED);
             }
         }
         if (isOver || obstacle != null) {
@@ -129,7 +141,7 @@ final class UpstreamStream implements StreamReader.Applier {
     private void requireDatabase(Request request) {
         if (isNowhere && OF_NO_DATABASE.stream().noneMatch(name -> request.is(0, name))) {
             if (!request.is(0, "select")) {
-                report(new UnappliedCommand("select", "ERR DB index is out of range"));
+                report(new UnappliedCommand("select", "ERR DB index is out of range"), Obstacle.Kind.REFUSED);
             }
             isNowhere = obstacle != null;
         }
@@ -153,13 +165,13 @@ final class UpstreamStream implements StreamReader.Applier {
     }
 
     /// What the upstream could do and this node can't: from here on the two would differ.
-    private void report(UnappliedCommand failed) {
+    private void report(UnappliedCommand failed, Obstacle.Kind kind) {
         core.stats().unexpectedErrorReplies++;
         core.log()
                 .warning("== CRITICAL == This replica is sending an error to its master: '" + failed.error()
                         + "' after processing the command '" + failed.name() + "'");
         if (membership.isMember() && !failed.isMessage()) {
-            obstacle = new Obstacle(failed.inWords(), true);
+            obstacle = new Obstacle(failed.inWords(), kind);
         }
     }
 

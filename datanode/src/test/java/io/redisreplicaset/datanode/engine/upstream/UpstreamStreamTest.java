@@ -66,8 +66,9 @@ final class UpstreamStreamTest {
         take("SET key 1", "INCRBYFLOAT key nonsense", "SET other 2");
 
         assertThat(stream.obstacle())
-                .isEqualTo(
-                        new Obstacle("could not apply 'incrbyfloat' of its master: value is not a valid float", true));
+                .isEqualTo(new Obstacle(
+                        "could not apply 'incrbyfloat' of its master: value is not a valid float",
+                        Obstacle.Kind.REFUSED));
         assertThat(node.history()).containsExactly("SET key 1");
         assertThat(applied).containsExactly(node.core.stream().offset());
         assertThat(node.stored(0)).isEqualTo(1);
@@ -78,7 +79,9 @@ final class UpstreamStreamTest {
         take("MULTI", "SET key 1", "INCR key", "SELECT 99", "EXEC", "SET other 2");
 
         assertThat(stream.obstacle())
-                .isEqualTo(new Obstacle("could not apply 'select' of its master: DB index is out of range", true));
+                .isEqualTo(new Obstacle(
+                        "could not apply 'select' of its master: DB index is out of range",
+                        Obstacle.Kind.HALF_APPLIED));
         assertThat(node.history()).isEmpty();
         assertThat(applied).isEmpty();
     }
@@ -88,7 +91,8 @@ final class UpstreamStreamTest {
         take("HNEXT secret-key field secret-value");
 
         assertThat(stream.obstacle())
-                .isEqualTo(new Obstacle("could not apply 'hnext' of its master: unknown command 'HNEXT'", true));
+                .isEqualTo(new Obstacle(
+                        "could not apply 'hnext' of its master: unknown command 'HNEXT'", Obstacle.Kind.REFUSED));
     }
 
     @Test
@@ -106,7 +110,8 @@ final class UpstreamStreamTest {
         take("SET key 1", "PUBLISH " + HistoryMarker.CHANNEL + " nonsense", "SET other 2");
 
         assertThat(stream.obstacle())
-                .isEqualTo(new Obstacle("can't continue its history with the marker of its master", false));
+                .isEqualTo(new Obstacle(
+                        "can't continue its history with the marker of its master", Obstacle.Kind.FOREIGN_MARKER));
         assertThat(node.history()).containsExactly("SET key 1");
     }
 
@@ -128,7 +133,8 @@ final class UpstreamStreamTest {
         take("PING", "SET key 1");
 
         assertThat(stream.obstacle())
-                .isEqualTo(new Obstacle("could not apply 'select' of its master: DB index is out of range", true));
+                .isEqualTo(new Obstacle(
+                        "could not apply 'select' of its master: DB index is out of range", Obstacle.Kind.REFUSED));
         assertThat(node.stored(0)).isZero();
         assertThat(lineage.upstreamDatabase()).isEqualTo(99);
     }
