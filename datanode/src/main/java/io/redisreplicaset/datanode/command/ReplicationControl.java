@@ -40,9 +40,6 @@ public interface ReplicationControl {
     /// Sends a command to the replicas alone, as DEBUG REPLICATE does.
     void replicate(byte[]... arguments);
 
-    /// The data of this member has changes that the set's history will never have: it needs a whole copy.
-    void giveUpHistory();
-
     /// Takes a new replication id, so that no replica can resume: DEBUG CHANGE-REPL-ID.
     void changeId();
 

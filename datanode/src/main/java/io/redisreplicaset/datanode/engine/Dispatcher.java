@@ -210,8 +210,8 @@ final class Dispatcher {
         }
     }
 
-    /// What the request has changed becomes history. If that is another node's by now, the changes are in this node's
-    /// data alone: the data counts no more, and nobody may hear that the request was done.
+    /// What the request has changed becomes history. Where this node was deposed meanwhile, its successor may not get
+    /// the changes: nobody may hear that the request was done.
     private void commit(Client client, CommandSpec spec, RespWriter reply, int replyMark) {
         if (propagation.commit(spec.has(CommandFlag.TOUCHES_ARBITRARY_KEYS))) {
             client.lastWriteOffset(node.replication().offset());
@@ -220,7 +220,7 @@ final class Dispatcher {
             reply.truncate(replyMark);
             client.closeAfterReply();
             client.connection().close();
-            node.replication().giveUpHistory();
+            propagation.staysOpen(false);
         }
     }
 
@@ -312,6 +312,7 @@ final class Dispatcher {
             nowMillis = itsMillis;
             lastNanos = itsNanos;
             isDeposed = wroteHistory && !node.replication().writesHistory();
+            propagation.staysOpen(isDeposed && hasChanged);
         }
     }
 

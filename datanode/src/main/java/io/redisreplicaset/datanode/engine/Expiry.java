@@ -120,12 +120,18 @@ final class Expiry implements KeyLookup, InfoSource {
             return found;
         }
         if (found.hasExpiry() && found.isExpired(in.nowMillis())) {
-            if (!isReplica.getAsBoolean()) {
+            if (deletesFor(in)) {
                 delete(in.database(), found);
             }
             return null;
         }
         return found.hasFieldTimes() && !hasLivingFields(in, found, mostFields) ? null : found;
+    }
+
+    /// Writes may close while a script goes on. Its commands reach the replicas all the same, and would find there what
+    /// was only hidden here.
+    private boolean deletesFor(Invocation in) {
+        return !isReplica.getAsBoolean() || (in.spec().has(CommandFlag.WRITE) && propagation.isOpen());
     }
 
     /// A hash whose fields are all over is none.
@@ -135,7 +141,7 @@ final class Expiry implements KeyLookup, InfoSource {
             return true;
         }
         boolean isLiving = hash.seen() > 0;
-        if (!isReplica.getAsBoolean()) {
+        if (deletesFor(in)) {
             stats.expiredFields += deletions.expiredFields(in.database(), key, hash, mostFields);
         }
         return isLiving;

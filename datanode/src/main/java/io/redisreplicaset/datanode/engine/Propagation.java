@@ -32,6 +32,7 @@ public final class Propagation {
 
     private BooleanSupplier isClosed = () -> false;
     private boolean isQuiet;
+private boolean staysOpen;
     private int changes;
     private int firstChangeAt;
 
@@ -49,9 +50,17 @@ public final class Propagation {
         isQuiet = wanted;
     }
 
-    private boolean isOpen() {
-        return stream.isKept() && !isClosed.getAsBoolean();
-    }
+    /// A master was deposed in the middle of a request that has changed data. All changes of that request still become
+/// the end of the history that this node wrote: the data must be what the history says, or an election that rests on
+/// this node would rest on nothing.
+void staysOpen(boolean wanted) {
+staysOpen = wanted;
+}
+
+/// Whether what commands change now becomes history.
+boolean isOpen() {
+return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
+}
 
     /// The next change is preceded by a SELECT: someone reads the stream from here on who does not know the database.
     void forgetDatabase() {
@@ -120,7 +129,7 @@ public final class Propagation {
         if (changes == 0) {
             return false;
         }
-        if (isClosed.getAsBoolean()) {
+        if (!staysOpen && isClosed.getAsBoolean()) {
             clear();
             // A SELECT may have been among it.
             forgetDatabase();

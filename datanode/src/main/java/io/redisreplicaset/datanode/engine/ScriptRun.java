@@ -126,6 +126,7 @@ final class ScriptRun implements ScriptHost {
             throw new ErrorReply("ERR Can not execute the command on a stale replica");
         }
         if (writes || spec.has(CommandFlag.MAY_REPLICATE)) {
+            dispatcher.requireMayChange();
             core.requireRoomForChanges();
         }
         // In the middle of its changes a script is not stopped for what has become of the node since.
@@ -133,7 +134,6 @@ final class ScriptRun implements ScriptHost {
             return;
         }
         if (writes) {
-            dispatcher.requireMayChange();
             admission.requireWritable();
             admission.requireOpenSet(core.clock().nanos());
         }

@@ -294,6 +294,12 @@ public final class NodeMembership {
         return node.role();
     }
 
+    /// Whether the end of the history is this node's own: it is the master, or was fenced as one and has had no other
+    /// role since.
+    public boolean isOrWasMaster() {
+        return node.isMaster() || (node.role() == Role.FENCED && node.epoch() > 0);
+    }
+
     public String nodeId() {
         return node.nodeId();
     }

@@ -208,11 +208,6 @@ public final class FakeSurroundings {
         }
 
         @Override
-        public void giveUpHistory() {
-            asked.add("history given up");
-        }
-
-        @Override
         public void changeId() {
             asked.add("new id");
         }

@@ -94,15 +94,39 @@ final class ScriptsTest {
     }
 
     @Test
-    void what_a_script_has_changed_on_a_node_that_is_deposed_meanwhile_is_neither_acknowledged_nor_history() {
+    void what_a_script_has_changed_on_a_node_that_is_deposed_meanwhile_ends_its_history_unacknowledged() {
         deposedMeanwhile();
 
-        String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end return 'over'");
+        String answer = eval("redis.call('SET','a',1) for i=1,1000000 do end return redis.call('SET','b',2)");
 
         assertThat(answer).isEmpty();
         assertThat(client.connection.isClosed).isTrue();
+        assertThat(node.history()).containsExactly("SELECT 0", "MULTI", "SET a 1", "SET b 2", "EXEC");
+        node.client().send("PUBLISH channel later");
         assertThat(node.history()).isEmpty();
-        assertThat(node.surroundings.asked).contains("history given up");
+    }
+
+    @Test
+    void a_write_that_changed_nothing_does_not_let_a_script_go_on_where_the_node_was_deposed() {
+        deposedMeanwhile();
+
+        assertThat(eval("redis.call('DEL','none') for i=1,1000000 do end redis.call('SET','a',1)"))
+                .startsWith("-READONLY");
+        assertThat(node.stored(0)).isZero();
+    }
+
+    @Test
+    void replicas_do_not_count_a_key_in_that_had_expired_for_a_script_whose_node_has_closed_writes() {
+        client.send("SADD over 1");
+        client.send("PEXPIRE over 1");
+        node.clock.advanceMillis(2);
+        node.clock.nanosALook(1_000_000);
+        node.engine.activeExpiry(false);
+        node.engine.servesMeanwhile(() -> node.engine.holdWritesForShutdown(true));
+
+        eval("redis.call('SADD','a',2) for i=1,1000000 do end redis.call('SUNIONSTORE','all','a','over')");
+
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
     @Test
@@ -117,7 +141,7 @@ final class ScriptsTest {
 
         assertThat(answer + client.received()).startsWith("-READONLY");
         assertThat(node.stored(0)).isZero();
-        assertThat(node.surroundings.asked).doesNotContain("history given up");
+        assertThat(node.history()).isEmpty();
     }
 
     @Test
@@ -127,7 +151,7 @@ final class ScriptsTest {
         assertThat(eval("for i=1,1000000 do end redis.call('SET','a',1) return 'over'"))
                 .startsWith("-READONLY This node is not the master of its set");
         assertThat(node.stored(0)).isZero();
-        assertThat(node.surroundings.asked).doesNotContain("history given up");
+        assertThat(node.history()).isEmpty();
     }
 
     @Test
@@ -136,7 +160,7 @@ final class ScriptsTest {
 
         assertThat(eval("redis.call('GET','a') for i=1,1000000 do end return 'over'"))
                 .isEqualTo("\"over\"");
-        assertThat(node.surroundings.asked).doesNotContain("history given up");
+        assertThat(node.history()).isEmpty();
     }
 
     @Test

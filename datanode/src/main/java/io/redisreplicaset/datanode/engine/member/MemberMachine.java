@@ -12,7 +12,6 @@ import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Outcome;
-import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.StatusEvent;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -184,7 +183,7 @@ final class MemberMachine {
     /// A master's writes of this turn are its history before anybody is told of it, or ends it.
     void noteAppended() {
         long offset = core.stream().offset();
-        if (membership != null && offset != appendedOffset && membership.role() == Role.MASTER) {
+        if (membership != null && offset != appendedOffset && membership.isOrWasMaster()) {
             appendedOffset = offset;
             membership.appended(offset);
         }

@@ -336,16 +336,6 @@ public final class Replication
     }
 
     @Override
-    public void giveUpHistory() {
-        core.log()
-                .warning("This node was deposed in the middle of a script that has changed data: what it holds"
-                        + " counts no more, and a whole copy takes its place");
-        letGoOfReaders();
-        lineage.forget();
-        ports.membership().historyGivenUp();
-    }
-
-    @Override
     public void changeId() {
         core.log().warning("The replication id is changed on request: no replica can resume");
         lineage.renew();

@@ -95,4 +95,29 @@ final class SetMemberTest {
         assertThat(answers.get(2)).isEmpty();
         assertThat(node.replication.done).isEmpty();
     }
+
+    @Test
+    void a_master_that_is_fenced_in_the_middle_of_changes_tells_that_it_holds_them() {
+        node.engine.client().send("CONFIG SET busy-reply-threshold 100");
+        ClientUnderTest coordinator = node.coordinator();
+        coordinator.send("REPLICASET FENCE set-1 1 me");
+        node.disk.run();
+        node.turn();
+        coordinator.send("REPLICASET PROMOTE set-1 1 me 1 " + node.nodeId());
+        node.engine.clock.nanosALook(1_000_000);
+        node.engine.engine.servesMeanwhile(() -> {
+            if (!node.engine.surroundings.isReplica) {
+                coordinator.send("REPLICASET FENCE set-1 2 me");
+                node.engine.surroundings.isReplica = true;
+            }
+        });
+
+        node.engine.client().send("EVAL", "redis.call('SET','a',1) for i=1,1000000 do end", "0");
+        node.turn();
+        node.turn();
+
+        assertThat(node.engine.history()).endsWith("SET a 1");
+        assertThat(node.member.status().orElseThrow().offset())
+                .isEqualTo(node.engine.core.stream().offset());
+    }
 }
