@@ -8,7 +8,11 @@ import java.util.List;
 /// That is nothing where nothing was changed, and the request as it came where something was. A command that knows
 /// better says so: what stands in the place of its request, that the request goes in any case, or that it never does.
 public final class Changes {
+    /// The length of an argument and two line ends.
+    private static final int FRAME_BYTES = 8;
+
     private long count;
+    private long insteadBytes;
     private boolean isForced;
     private boolean isWithoutRequest;
     private boolean isSilent;
@@ -21,6 +25,7 @@ public final class Changes {
         isSilent = false;
         if (!instead.isEmpty()) {
             instead.clear();
+            insteadBytes = 0;
         }
     }
 
@@ -39,6 +44,14 @@ public final class Changes {
 
     void tellInstead(byte[][] arguments) {
         instead.add(arguments);
+        for (byte[] argument : arguments) {
+            insteadBytes += FRAME_BYTES + argument.length;
+        }
+    }
+
+    /// The heap that is taken by what stands in the place of the request.
+    long heapBytes() {
+        return HeapBudget.ofChanges(instead.size(), insteadBytes);
     }
 
     void tellAnyway() {

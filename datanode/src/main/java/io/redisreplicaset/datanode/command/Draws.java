@@ -1,11 +1,10 @@
 package io.redisreplicaset.datanode.command;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /// Elements drawn at random: HRANDFIELD, SRANDMEMBER, ZRANDMEMBER and SPOP.
 public final class Draws {
@@ -33,32 +32,47 @@ public final class Draws {
     /// Chooses different elements.
     ///
     /// @param draw one at random
-    /// @param all of them
+    /// @param all shows each of them once
+    /// @throws ErrorReply they are few of all, and too many to remember
     public static <T> void different(
+            Invocation in,
             long count,
             long size,
-            RandomGenerator random,
             Supplier<Drawn<T>> draw,
-            Supplier<List<Drawn<T>>> all,
+            Consumer<Consumer<Drawn<T>>> all,
             Consumer<Drawn<T>> chosen) {
-        if (count >= size) {
-            all.get().forEach(chosen);
+        if (count > size / FEW) {
+            all.accept(new Selection<>(count, size, chosen));
             return;
         }
-        if (count * FEW > size) {
-            List<Drawn<T>> left = all.get();
-            for (int i = 0; i < count; i++) {
-                int other = i + random.nextInt(left.size() - i);
-                chosen.accept(left.get(other));
-                left.set(other, left.get(i));
-            }
-            return;
-        }
-        Map<KeyBytes, Drawn<T>> drawn = new HashMap<>();
+        HeapBudget budget = new HeapBudget(in);
+        Set<KeyBytes> drawn = new HashSet<>();
         while (drawn.size() < count) {
             Drawn<T> next = draw.get();
-            if (drawn.putIfAbsent(next.element(), next) == null) {
+            if (drawn.add(next.element())) {
+                budget.take(next.element().bytes());
                 chosen.accept(next);
+            }
+        }
+    }
+
+    /// Chooses among elements as they come by, each with the same chance, and remembers none: selection sampling.
+    private static final class Selection<T> implements Consumer<T> {
+        private final Consumer<T> chosen;
+        private long wanted;
+        private long left;
+
+        Selection(long wanted, long all, Consumer<T> chosen) {
+            this.wanted = wanted;
+            this.left = all;
+            this.chosen = chosen;
+        }
+
+        @Override
+        public void accept(T element) {
+            if (ThreadLocalRandom.current().nextLong(left--) < wanted) {
+                wanted--;
+                chosen.accept(element);
             }
         }
     }

@@ -45,4 +45,7 @@ public interface Node {
     MigrationControl migration();
 
     NodeControl control();
+
+    /// Bytes of heap that the request which is being run may still take for what it gathers: see [HeapBudget].
+    long heapRoomBytes();
 }

@@ -28,6 +28,7 @@
 ///
 /// | what families share | duty |
 /// |---|---|
+/// | [HeapBudget] | how much one command may gather on the heap |
 /// | [Draws], [ElementRemoval], [ElementScan] | elements drawn at random; HDEL, SREM and ZREM; HSCAN, SSCAN and ZSCAN |
 /// | [ExpireTime], [ScanOptions] | the times that commands take; what SCAN and its relatives are asked for |
 ///

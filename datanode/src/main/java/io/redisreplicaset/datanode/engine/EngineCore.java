@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.ClientRegistry;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invalidations;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.LatencyMonitor;
@@ -166,11 +167,14 @@ public final class EngineCore {
     ///
     /// @throws ErrorReply what it has changed takes all the memory that there is for that
     void requireRoomForChanges() {
-        long most = memoryUse.shares().changesBytes();
-        if (propagation.gatheredBytes() > most) {
-            throw new ErrorReply(
-                    "OOM one script or transaction changes more than this node can tell its replicas at once");
+        if (roomForChanges() < 0) {
+            throw HeapBudget.tooManyChanges();
         }
+    }
+
+    /// Bytes of heap that the request which is being run may still take for its changes.
+    long roomForChanges() {
+        return memoryUse.shares().changesBytes() - propagation.gatheredBytes();
     }
 
     public Propagation propagation() {

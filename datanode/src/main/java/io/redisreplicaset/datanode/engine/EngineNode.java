@@ -144,4 +144,9 @@ final class EngineNode implements Node {
     public NodeControl control() {
         return control;
     }
+
+    @Override
+    public long heapRoomBytes() {
+        return core.roomForChanges();
+    }
 }

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.Request;
-import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -18,23 +18,19 @@ public final class Propagation {
     private static final byte[] EXEC = Ascii.bytes("*1\r\n$4\r\nEXEC\r\n");
     private static final int NO_DATABASE = -1;
 
-    /// What a replica needs for a command that waits for its EXEC, beside the bytes.
-    private static final int CHANGE_BYTES = 256;
-
-    /// What is gathered is copied as it grows.
-    private static final int COPIES = 2;
-
     private final ReplicationStream stream;
-    private final RespWriter gathered = new RespWriter(16 * 1024);
+    private final GatheredCommands gathered = new GatheredCommands();
+
+    /// The SELECT of the first change, which stands before MULTI.
+    private final GatheredCommands opening = new GatheredCommands();
 
     /// The database that the stream stands in; unknown after a new replica was told to begin.
     private int streamDatabase = NO_DATABASE;
 
     private BooleanSupplier isClosed = () -> false;
     private boolean isQuiet;
-private boolean staysOpen;
+    private boolean staysOpen;
     private int changes;
-    private int firstChangeAt;
 
     Propagation(ReplicationStream stream) {
         this.stream = stream;
@@ -51,16 +47,17 @@ private boolean staysOpen;
     }
 
     /// A master was deposed in the middle of a request that has changed data. All changes of that request still become
-/// the end of the history that this node wrote: the data must be what the history says, or an election that rests on
-/// this node would rest on nothing.
-void staysOpen(boolean wanted) {
-staysOpen = wanted;
-}
+    /// the end of the history that this node wrote: the data must be what the history says, or an election that rests
+    /// on
+    /// this node would rest on nothing.
+    void staysOpen(boolean wanted) {
+        staysOpen = wanted;
+    }
 
-/// Whether what commands change now becomes history.
-boolean isOpen() {
-return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
-}
+    /// Whether what commands change now becomes history.
+    boolean isOpen() {
+        return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
+    }
 
     /// The next change is preceded by a SELECT: someone reads the stream from here on who does not know the database.
     void forgetDatabase() {
@@ -74,7 +71,7 @@ return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
 
     /// Bytes of heap that the changes take which are not appended yet, here or on a replica.
     long gatheredBytes() {
-        return (long) gathered.length() * COPIES + (long) changes * CHANGE_BYTES;
+        return HeapBudget.ofChanges(changes, gathered.bytes());
     }
 
     /// Gathers what a command wants to be propagated.
@@ -96,24 +93,21 @@ return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
     public void gather(int database, byte[]... arguments) {
         if (isOpen()) {
             select(database);
-            gathered.request(arguments);
+            gathered.add(arguments);
         }
     }
 
     private void gather(int database, Request request) {
         select(database);
-        gathered.request(request);
+        gathered.add(request);
     }
 
     private void select(int database) {
         if (database != streamDatabase) {
-            gathered.request(SELECT, Ascii.bytes(Integer.toString(database)));
+            (changes == 0 ? opening : gathered).add(SELECT, Ascii.bytes(Integer.toString(database)));
             streamDatabase = database;
         }
-        if (changes++ == 0) {
-            // The SELECT of the first change stands before MULTI.
-            firstChangeAt = gathered.length();
-        }
+        changes++;
     }
 
     /// Whether something waits for [#commit].
@@ -136,11 +130,11 @@ return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
             return false;
         }
         boolean isTransaction = changes > 1 && !separately;
-        stream.append(gathered.buffer(), 0, firstChangeAt);
+        opening.appendTo(stream);
         if (isTransaction) {
             stream.append(MULTI, 0, MULTI.length);
         }
-        stream.append(gathered.buffer(), firstChangeAt, gathered.length() - firstChangeAt);
+        gathered.appendTo(stream);
         if (isTransaction) {
             stream.append(EXEC, 0, EXEC.length);
         }
@@ -149,6 +143,7 @@ return stream.isKept() && (staysOpen || !isClosed.getAsBoolean());
     }
 
     private void clear() {
+        opening.clear();
         gathered.clear();
         changes = 0;
     }

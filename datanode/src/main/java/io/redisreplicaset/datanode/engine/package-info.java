@@ -39,6 +39,7 @@
 /// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
 /// | [ReplyGate] | holds replies back until a quorum has what they tell of |
 /// | [SetMembership] | what replication asks and tells the set's membership |
+/// | [GatheredCommands] | the changes of one request, until they are appended to the history |
 /// | [UnappliedCommand] | a command of the history that failed here |
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
 /// | `Scripts`, `ScriptRun`, `ScriptHeap` | scripts, the commands that they call, and the memory that they take |

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.geo;
 
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.value.Place;
 import io.redisreplicaset.datanode.value.SortedSetValue;
 import java.util.ArrayList;
@@ -13,7 +14,12 @@ final class GeoSearch {
 
     private final SortedSetValue set;
     private final GeoShape shape;
+    private final GeoQuery query;
+    private final HeapBudget budget;
+
+    /// How many are enough, whichever they are.
     private final long most;
+
     private final List<Found> found = new ArrayList<>();
 
     /// @param distance metres from the centre
@@ -22,17 +28,30 @@ final class GeoSearch {
         static final Comparator<Found> NEAREST = Comparator.comparingDouble(Found::distance);
     }
 
-    private GeoSearch(SortedSetValue set, GeoShape shape, long most) {
+    private GeoSearch(SortedSetValue set, GeoShape shape, GeoQuery query, HeapBudget budget) {
         this.set = set;
         this.shape = shape;
-        this.most = most;
+        this.query = query;
+        this.budget = budget;
+        this.most = query.takesAny ? query.count : Long.MAX_VALUE;
     }
 
-    /// @param most how many are enough, whichever they are
-    static List<Found> run(SortedSetValue set, GeoShape shape, long most) {
-        GeoSearch search = new GeoSearch(set, shape, most);
+    /// The members that the query wants, in its order.
+    static List<Found> run(SortedSetValue set, GeoShape shape, GeoQuery query, HeapBudget budget) {
+        GeoSearch search = new GeoSearch(set, shape, query, budget);
         shape.cells().forEach(search::look);
+        search.keepWanted();
         return search.found;
+    }
+
+    private void keepWanted() {
+        // A few of many are the nearest ones, unless the client says otherwise.
+        if (query.order != GeoQuery.Order.NONE || (query.count > 0 && !query.takesAny)) {
+            found.sort(query.order == GeoQuery.Order.FARTHEST_FIRST ? Found.NEAREST.reversed() : Found.NEAREST);
+        }
+        while (query.count > 0 && found.size() > query.count) {
+            budget.giveBack(found.removeLast().member());
+        }
     }
 
     private void look(GeoCell cell) {
@@ -49,7 +68,11 @@ final class GeoSearch {
             GeoPoint point = GeoCell.ofScore(score).centre();
             double distance = shape.distanceTo(point);
             if (!Double.isNaN(distance)) {
+                budget.take(member);
                 found.add(new Found(member, score, point, distance));
+            }
+            if (query.count > 0 && found.size() / 2 > Math.max(query.count, A_SLICE)) {
+                keepWanted();
             }
         }
     }

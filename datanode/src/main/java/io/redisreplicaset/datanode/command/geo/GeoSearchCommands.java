@@ -5,6 +5,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeySpec;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
@@ -47,7 +48,7 @@ final class GeoSearchCommands {
     private static void search(Invocation in, int keyIndex, GeoQuery.Kind kind, boolean mayStore) {
         SortedSetValue set = in.sortedSet(in.read(keyIndex));
         GeoQuery query = GeoQuery.parse(in, kind, mayStore, set);
-        List<GeoSearch.Found> found = find(query, set);
+        List<GeoSearch.Found> found = find(in, query, set);
         if (query.storeAt > 0) {
             store(in, query, found);
         } else {
@@ -56,19 +57,12 @@ final class GeoSearchCommands {
         }
     }
 
-    private static List<GeoSearch.Found> find(GeoQuery query, @Nullable SortedSetValue set) {
+    private static List<GeoSearch.Found> find(Invocation in, GeoQuery query, @Nullable SortedSetValue set) {
         GeoShape shape = query.shape();
         if (set == null || shape == null) {
             return List.of();
         }
-        List<GeoSearch.Found> found = GeoSearch.run(set, shape, query.takesAny ? query.count : Long.MAX_VALUE);
-        // A few of many are the nearest ones, unless the client says otherwise.
-        boolean isSorted = query.order != GeoQuery.Order.NONE || (query.count > 0 && !query.takesAny);
-        if (isSorted) {
-            boolean isReversed = query.order == GeoQuery.Order.FARTHEST_FIRST;
-            found.sort(isReversed ? GeoSearch.Found.NEAREST.reversed() : GeoSearch.Found.NEAREST);
-        }
-        return query.count == 0 ? found : found.subList(0, (int) Math.min(query.count, found.size()));
+        return GeoSearch.run(set, shape, query, new HeapBudget(in));
     }
 
     private static void store(Invocation in, GeoQuery query, List<GeoSearch.Found> found) {

@@ -270,11 +270,11 @@ public final class HashCommands {
             return;
         }
         Draws.different(
+                in,
                 count,
                 size,
-                random,
                 () -> draw(hash, random),
-                () -> drawAll(hash),
+                each -> hash.forEach((field, value) -> each.accept(new Drawn<>(new KeyBytes(field), value))),
                 field -> reply.field(field.element().bytes(), field.with()));
     }
 
@@ -282,11 +282,5 @@ public final class HashCommands {
         List<Drawn<byte[]>> one = new ArrayList<>(1);
         hash.random(random, (field, value) -> one.add(new Drawn<>(new KeyBytes(field), value)));
         return one.getFirst();
-    }
-
-    private static List<Drawn<byte[]>> drawAll(HashValue hash) {
-        List<Drawn<byte[]>> all = new ArrayList<>();
-        hash.forEach((field, value) -> all.add(new Drawn<>(new KeyBytes(field), value)));
-        return all;
     }
 }

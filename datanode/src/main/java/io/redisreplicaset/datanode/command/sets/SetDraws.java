@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Draws;
 import io.redisreplicaset.datanode.command.Draws.Drawn;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
@@ -56,6 +57,7 @@ final class SetDraws {
             return;
         }
         byte[] member = set.random(ThreadLocalRandom.current());
+        new HeapBudget(in).take(member);
         in.reply().bulk(member);
         boolean _ = set.remove(member);
         in.event(KeyspaceEvents.SET, "spop", 1);
@@ -81,7 +83,13 @@ final class SetDraws {
             in.propagateInstead(DEL, in.bytes(1));
         } else {
             List<byte[]> chosen = new ArrayList<>();
-            different(set, count, chosen::add);
+            HeapBudget budget = new HeapBudget(in);
+            different(in, set, count, member -> {
+                budget.take(member);
+                chosen.add(member);
+            });
+            long commands = Math.ceilDiv(chosen.size(), AT_ONCE);
+            new HeapBudget(in).takeChanges(commands, commands * in.request().length(1));
             in.reply().set(chosen.size());
             chosen.forEach(in.reply()::bulk);
             chosen.forEach(member -> {
@@ -102,18 +110,14 @@ final class SetDraws {
         }
     }
 
-    private static void different(SetValue set, long count, Consumer<byte[]> chosen) {
+    private static void different(Invocation in, SetValue set, long count, Consumer<byte[]> chosen) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         Draws.<Boolean>different(
+                in,
                 count,
                 set.size(),
-                random,
                 () -> drawn(set.random(random)),
-                () -> {
-                    List<Drawn<Boolean>> all = new ArrayList<>();
-                    set.forEach(member -> all.add(drawn(member)));
-                    return all;
-                },
+                each -> set.forEach(member -> each.accept(drawn(member))),
                 member -> chosen.accept(member.element().bytes()));
     }
 
@@ -145,7 +149,7 @@ final class SetDraws {
                 in.reply().bulk(set.random(ThreadLocalRandom.current()));
             }
         } else {
-            different(set, count, in.reply()::bulk);
+            different(in, set, count, in.reply()::bulk);
         }
     }
 }

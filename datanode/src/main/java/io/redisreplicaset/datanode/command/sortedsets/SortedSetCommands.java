@@ -174,15 +174,12 @@ public final class SortedSetCommands {
             return;
         }
         Draws.different(
+                in,
                 count,
                 set.size(),
-                random,
                 () -> draw(set, random),
-                () -> {
-                    List<Drawn<Double>> all = new ArrayList<>();
-                    set.forEach(0, set.size(), (member, score) -> all.add(new Drawn<>(new KeyBytes(member), score)));
-                    return all;
-                },
+                each -> set.forEach(
+                        0, set.size(), (member, score) -> each.accept(new Drawn<>(new KeyBytes(member), score))),
                 member -> reply.member(member.element().bytes(), member.with()));
     }
 

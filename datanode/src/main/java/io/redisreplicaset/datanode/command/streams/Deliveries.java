@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.streams;
 
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
@@ -27,6 +28,7 @@ final class Deliveries {
 
     private final Invocation in;
     private final ReadOptions options;
+    private final HeapBudget budget;
     private final List<Shown> shown = new ArrayList<>();
     private final Set<KeyBytes> keys = new HashSet<>();
     private long newEntries;
@@ -35,6 +37,7 @@ final class Deliveries {
     Deliveries(Invocation in, ReadOptions options) {
         this.in = in;
         this.options = options;
+        this.budget = new HeapBudget(in);
     }
 
     /// How many streams the consumer was shown something of.
@@ -74,6 +77,9 @@ final class Deliveries {
         }
         reply.arrayBehind(mark, count);
         newEntries += count;
+        if (!options.needsNoAcknowledgement()) {
+            budget.takeChanges(count, count * toldBytes(work));
+        }
         add(new Shown(work, null, count));
     }
 
@@ -123,6 +129,21 @@ final class Deliveries {
     /// Whether there is memory to note so many entries more as pending, beside those that were shown.
     boolean hasRoomFor(GroupWork work, long entries) {
         return options.needsNoAcknowledgement() || work.group.hasRoomFor(newEntries + entries);
+    }
+
+    /// How many more entries the replicas can be told of. The rest comes with the next request.
+    ///
+    /// @throws io.redisreplicaset.datanode.command.ErrorReply none, and the consumer would hear that there are none
+    long mostEntries(GroupWork work) {
+        long most = options.needsNoAcknowledgement() ? Long.MAX_VALUE : budget.commandsOf(toldBytes(work));
+        if (most == 0 && streams == 0) {
+            throw HeapBudget.tooManyChanges();
+        }
+        return Math.min(most, GroupWork.MOST_ENTRIES);
+    }
+
+    private long toldBytes(GroupWork work) {
+        return work.toldBytes(in.request().length(options.groupAt() + 1));
     }
 
     /// Gives the consumer what it was shown.

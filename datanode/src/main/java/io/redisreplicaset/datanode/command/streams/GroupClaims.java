@@ -5,6 +5,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
@@ -127,8 +128,8 @@ final class GroupClaims {
         int claimed = 0;
         long told = in.dirty();
         try {
-            for (StreamId id : ids) {
-                claimed += claim(in, work, id, leastIdle, options) ? 1 : 0;
+            for (int i = 0; i < ids.size() && work.mayClaimMore(); i++) {
+                claimed += claim(in, work, ids.get(i), leastIdle, options) ? 1 : 0;
                 end = in.reply().length();
             }
         } catch (RespOverflowException tooLarge) {
@@ -146,7 +147,11 @@ final class GroupClaims {
 
     private static GroupWork work(Invocation in, @Nullable StreamValue stream) {
         ConsumerGroup group = GroupCommands.groupOf(in, stream);
-        return new GroupWork(in, 1, Objects.requireNonNull(stream), group);
+        GroupWork work = new GroupWork(in, 1, Objects.requireNonNull(stream), group);
+        if (!work.mayClaimMore()) {
+            throw HeapBudget.tooManyChanges();
+        }
+        return work;
     }
 
     /// @return whether the entry is the consumer's now
@@ -213,7 +218,9 @@ final class GroupClaims {
             int end = mark;
             PendingEntry entry = work.group.pendingFrom(first);
             try {
-                for (long looks = most * LOOKS_AN_ENTRY; looks > 0 && found() < most && entry != null; looks--) {
+                for (long looks = most * LOOKS_AN_ENTRY;
+                        looks > 0 && found() < most && entry != null && work.mayClaimMore();
+                        looks--) {
                     StreamId id = entry.id();
                     look(id, entry);
                     end = in.reply().length();

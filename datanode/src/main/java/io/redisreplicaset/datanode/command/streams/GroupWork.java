@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.streams;
 
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -19,6 +20,9 @@ final class GroupWork {
     /// More entries than this are not given to a consumer in one go: each is a command for the replicas, and all of
     /// them wait on the heap until this one is done. The consumer gets the rest with its next request.
     static final int MOST_ENTRIES = 10_000;
+
+    /// What [#tell] says beside the names of key, group and consumer.
+    private static final int TOLD_BYTES = 256;
 
     private static final byte[] XCLAIM = Ascii.bytes("XCLAIM");
     private static final byte[] XGROUP = Ascii.bytes("XGROUP");
@@ -112,6 +116,16 @@ final class GroupWork {
             read = reader.addedUpTo(id);
         }
         group.delivered(id, read);
+    }
+
+    /// How long the command is that tells the replicas of one entry, given to a consumer with a name of this length.
+    long toldBytes(int consumerLength) {
+        return (long) TOLD_BYTES + key.length + groupName.length + consumerLength;
+    }
+
+    /// Whether the replicas can be told of one more entry that is claimed.
+    boolean mayClaimMore() {
+        return new HeapBudget(in).commandsOf(toldBytes(in.request().length(3))) > 0;
     }
 
     /// Replicas hear who has an entry now, and how often it was delivered.

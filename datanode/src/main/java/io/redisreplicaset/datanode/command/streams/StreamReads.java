@@ -156,7 +156,10 @@ final class StreamReads {
             return;
         }
         long wanted = most(in, options);
-        long most = Math.min(wanted == 0 ? work.stream.size() : wanted, GroupWork.MOST_ENTRIES);
+        long most = Math.min(wanted == 0 ? work.stream.size() : wanted, deliveries.mostEntries(work));
+        if (most == 0) {
+            return;
+        }
         if (!deliveries.hasRoomFor(work, Math.min(most, work.stream.size()))) {
             throw ErrorReply.outOfMemory();
         }

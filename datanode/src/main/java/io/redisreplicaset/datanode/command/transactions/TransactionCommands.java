@@ -5,16 +5,19 @@ import static io.redisreplicaset.datanode.command.CommandFlag.EXECUTES;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FRAMES_HISTORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.SKIP_SLOWLOG;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.TRANSACTION;
+import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.command.Transaction;
@@ -81,8 +84,19 @@ public final class TransactionCommands {
             in.reply().nilArray();
             return;
         }
+        requireRoomForChanges(in, transaction);
         in.reply().array(transaction.commands().size());
         in.node().control().runTransaction(in, transaction);
+    }
+
+    /// What the requests bring is known beforehand: the transaction is refused whole, and not in its middle.
+    private static void requireRoomForChanges(Invocation in, Transaction transaction) {
+        HeapBudget budget = new HeapBudget(in);
+        for (Transaction.Queued queued : transaction.commands()) {
+            if (queued.spec().has(WRITE) || queued.spec().has(MAY_REPLICATE)) {
+                budget.takeChanges(1, queued.request().argumentBytes());
+            }
+        }
     }
 
     private static void discard(Invocation in) {

@@ -3,7 +3,9 @@ package io.redisreplicaset.datanode.replication.replica;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /// Cuts the upstream's stream into requests, and says which of its bytes have been applied.
 ///
@@ -20,7 +22,8 @@ public final class StreamReader {
         /// Runs one request.
         After run(Request request);
 
-        /// These bytes of the stream are in force, in one piece with those of the last call.
+        /// These bytes of the stream are in force, in one piece with those of the last call. A large transaction is
+        /// told in several calls, one right after the other, when all of it has run.
         ///
         /// @return whether to go on; if not, the link is gone
         boolean applied(byte[] bytes, int offset, int length);
@@ -44,6 +47,9 @@ public final class StreamReader {
     /// A buffer that something large left behind is let go above this size.
     private static final int KEPT_BUFFER_BYTES = 1024 * 1024;
 
+    /// A large buffer grows by at least one part in so many.
+    private static final int SPARE_PART = 16;
+
     /// An upstream may hold values larger than what this node's own clients may send.
     private static final long MAX_BULK_BYTES = Integer.MAX_VALUE - 1024;
 
@@ -59,6 +65,12 @@ public final class StreamReader {
 
     private int runEnd;
 
+    /// The beginning of a large open transaction, which comes before [#kept]. In one array with the rest it would take
+    /// three times its size whenever that array grows.
+    private final List<byte[]> setAside = new ArrayList<>();
+
+    private long setAsideBytes;
+
     public StreamReader() {
         parser.limits(MAX_BULK_BYTES, true);
     }
@@ -69,11 +81,13 @@ public final class StreamReader {
         kept = new byte[0];
         keptLength = 0;
         runLength = 0;
+        setAside.clear();
+        setAsideBytes = 0;
     }
 
     /// Bytes that arrived and are not applied yet.
     public int pendingBytes() {
-        return keptLength;
+        return (int) Math.min(MAX_KEPT_BYTES, setAsideBytes + keptLength);
     }
 
     /// Takes bytes that have arrived, runs the requests that are whole, and keeps the rest.
@@ -96,6 +110,24 @@ public final class StreamReader {
         if (told > 0) {
             forget(told);
         }
+        if (runLength > KEPT_BUFFER_BYTES / 2) {
+            setAside.add(Arrays.copyOf(kept, runLength));
+            setAsideBytes += runLength;
+            forget(runLength);
+            runLength = 0;
+        }
+    }
+
+    /// Tells bytes as applied, behind those that were set aside.
+    private boolean tell(Applier applier, byte[] buffer, int offset, int length) {
+        for (int i = 0; i < setAside.size(); i++) {
+            if (!applier.applied(setAside.get(i), 0, setAside.get(i).length)) {
+                return false;
+            }
+        }
+        setAside.clear();
+        setAsideBytes = 0;
+        return applier.applied(buffer, offset, length);
     }
 
     private void forget(int told) {
@@ -118,7 +150,7 @@ public final class StreamReader {
             After after = applier.run(parser.request());
             if (after == After.STOP) {
                 if (whole > toldTo) {
-                    boolean _ = applier.applied(buffer, toldTo, whole - toldTo);
+                    boolean _ = tell(applier, buffer, toldTo, whole - toldTo);
                 }
                 reset();
                 return -1;
@@ -127,14 +159,14 @@ public final class StreamReader {
                 whole = runEnd;
             }
             if (after == After.WHOLE_TELL_NOW) {
-                if (!applier.applied(buffer, toldTo, whole - toldTo)) {
+                if (!tell(applier, buffer, toldTo, whole - toldTo)) {
                     reset();
                     return -1;
                 }
                 toldTo = whole;
             }
         }
-        if (whole > toldTo && !applier.applied(buffer, toldTo, whole - toldTo)) {
+        if (whole > toldTo && !tell(applier, buffer, toldTo, whole - toldTo)) {
             reset();
             return -1;
         }
@@ -152,13 +184,14 @@ public final class StreamReader {
     private void append(byte[] bytes, int from, int to) {
         int count = to - from;
         long needed = (long) keptLength + count;
-        if (needed > MAX_KEPT_BYTES) {
+        if (setAsideBytes + needed > MAX_KEPT_BYTES) {
             throw new RespProtocolException("a request or transaction of more than " + MAX_KEPT_BYTES + " bytes");
         }
         if (needed > kept.length) {
             long missing = parser.bytesMissing(keptLength - runLength);
-            // Twice as much; but a large argument is known to need no more than its length.
-            long wanted = missing > 1 ? Math.min(kept.length * 2L, keptLength + missing) : kept.length * 2L;
+            // Twice as much; but a large argument needs no more than its length, and a little for what follows it.
+            long wanted = Math.min(
+                    kept.length * 2L, keptLength + missing + Math.max(KEPT_BUFFER_BYTES / 2, keptLength / SPARE_PART));
             kept = Arrays.copyOf(kept, (int) Math.min(MAX_KEPT_BYTES, Math.max(needed, wanted)));
         }
         System.arraycopy(bytes, from, kept, keptLength, count);

@@ -1,0 +1,116 @@
+package io.redisreplicaset.datanode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/// Short requests that would gather more than the heap holds, on the master or on its replicas.
+final class ManyEffectsTest {
+    private static final int HEAP_BYTES = 1 << 20;
+    private static final String LONG = "x".repeat(1000);
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+    private long offsetBefore;
+
+    private void given(int count, IntFunction<String> request) {
+        for (int i = 1; i <= count; i++) {
+            client.send(request.apply(i));
+        }
+        node.core.memoryUse().shares(new MemoryShares(1L << 30, HEAP_BYTES, HEAP_BYTES));
+        offsetBefore = node.core.stream().offset();
+    }
+
+    private void givenStream() {
+        client.send("XGROUP CREATE x g 0 MKSTREAM");
+        given(600, i -> "XADD x " + i + "-0 a 1");
+    }
+
+    private void transaction(int count, String request) {
+        client.send("MULTI");
+        for (int i = 0; i < count; i++) {
+            client.send(request);
+        }
+        client.send("EXEC");
+    }
+
+    private void assertLittleWasToldAndAllOfIt() {
+        assertThat(node.core.stream().offset() - offsetBefore).isBetween(1L, HEAP_BYTES / 4L);
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void spop_of_too_many_members_is_refused_before_it_removes_any() {
+        given(600, i -> "SADD s " + i + LONG);
+
+        assertThat(client.send("SPOP s 599").substring(0, 4)).isEqualTo("-OOM");
+        assertThat(client.send("SCARD s")).isEqualTo(":600");
+    }
+
+    @Test
+    void the_pops_of_a_transaction_count_together() {
+        given(600, i -> "SADD s " + i + LONG);
+
+        transaction(599, "SPOP s");
+
+        assertLittleWasToldAndAllOfIt();
+    }
+
+    @Test
+    void a_consumer_gets_no_more_entries_than_replicas_can_be_told_of() {
+        givenStream();
+
+        client.send("XREADGROUP GROUP g " + LONG + " COUNT 100 STREAMS x x x x x x > > > > > >");
+
+        assertLittleWasToldAndAllOfIt();
+    }
+
+    @Test
+    void the_deliveries_of_a_transaction_count_together() {
+        givenStream();
+
+        transaction(60, "XREADGROUP GROUP g " + LONG + " COUNT 10 STREAMS x >");
+
+        assertLittleWasToldAndAllOfIt();
+    }
+
+    @Test
+    void xclaim_ends_where_replicas_can_be_told_of_no_more() {
+        givenStream();
+
+        client.send("XCLAIM x g " + LONG + " 0" + " 1-0".repeat(600) + " FORCE");
+
+        assertLittleWasToldAndAllOfIt();
+    }
+
+    @Test
+    void xautoclaim_ends_where_replicas_can_be_told_of_no_more() {
+        givenStream();
+        given(6, _ -> "XREADGROUP GROUP g first COUNT 100 STREAMS x >");
+
+        client.send("XAUTOCLAIM x g " + LONG + " 0 0 COUNT 600");
+
+        assertLittleWasToldAndAllOfIt();
+    }
+
+    @Test
+    void a_search_that_finds_too_much_is_refused_unless_it_wants_few() {
+        given(4000, i -> "GEOADD z " + i / 1000.0 + " 0 m" + i);
+        String search = "GEOSEARCH z FROMLONLAT 0 0 BYRADIUS 900 km";
+
+        assertThat(client.send(search).substring(0, 4)).isEqualTo("-OOM");
+        assertThat(client.send(search + " COUNT 2")).isEqualTo("[\"m1\", \"m2\"]");
+        assertThat(client.send(search + " COUNT 2 DESC")).isEqualTo("[\"m4000\", \"m3999\"]");
+    }
+
+    @Test
+    void a_draw_remembers_only_so_much_and_one_of_most_members_needs_no_memory() {
+        given(1200, i -> "SADD s " + i + LONG);
+
+        assertThat(client.send("SRANDMEMBER s 390").substring(0, 4)).isEqualTo("-OOM");
+        assertThat(client.send("SRANDMEMBER s 900").replaceAll("[^0-9,]", "").split(",", -1))
+                .hasSize(900)
+                .doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,75 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A master and its replica with the heap of a pod of 256 MiB: the largest writes that are let in end neither.
+final class SmallPodIT {
+    @TempDir
+    Path folder = Path.of("");
+
+    private NodeProcess node(String name) throws IOException {
+        return NodeProcess.serving(Wish.in(
+                        Files.createDirectory(folder.resolve(name)),
+                        "--save",
+                        "",
+                        "--repl-diskless-sync-delay",
+                        "0",
+                        "--slowlog-log-slower-than",
+                        "0")
+                .withJvmOptions("-Xmx51m", "-Xmn24m", "-XX:MaxDirectMemorySize=51m", "-XX:+ExitOnOutOfMemoryError"));
+    }
+
+    private void assertReplicated(Consumer<Wire> writes) throws IOException {
+        try (NodeProcess master = node("master");
+                NodeProcess replica = node("replica");
+                Wire client = new Wire(master.port())) {
+            replica.follow(master);
+            replica.awaitSyncedWith(master);
+
+            writes.accept(client);
+
+            replica.awaitSyncedWith(master);
+            assertThat(replica.digest()).isEqualTo(master.digest());
+            assertThat(master.info("sync_full")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void a_value_just_below_the_limit_is_replicated() throws IOException {
+        String value = "x".repeat(12_000_000);
+        assertReplicated(client -> {
+            for (int i = 0; i < 2; i++) {
+                assertThat(client.say("SET", "expiring", value, "EX", "10000")).isEqualTo("OK");
+                assertThat(client.say("WAIT", "1", "0")).isEqualTo("1");
+            }
+        });
+    }
+
+    @Test
+    void a_script_that_changes_all_that_it_may_is_replicated() throws IOException {
+        String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end";
+        assertReplicated(client -> assertThat(client.say("EVAL", script, "0")).startsWith("-OOM one script"));
+    }
+
+    @Test
+    void a_transaction_that_brings_too_much_is_refused_whole() throws IOException {
+        String value = "x".repeat(100_000);
+        assertReplicated(client -> {
+            client.say("MULTI");
+            for (int i = 0; i < 200; i++) {
+                client.say("SET", "key", value);
+            }
+            assertThat(client.say("EXEC")).startsWith("-OOM one script");
+            assertThat(client.say("DBSIZE")).isEqualTo("0");
+        });
+    }
+}
