@@ -52,11 +52,17 @@ public final class ReplicationStream {
     private @Nullable Block head;
     private @Nullable Block tail;
     private long allocatedBytes;
+    private Runnable beforeGrowth = () -> {};
 
     /// @param capacityBytes how much of the past is kept at least
     public ReplicationStream(ByteBufAllocator allocator, long capacityBytes) {
         this.allocator = allocator;
         capacity(capacityBytes);
+    }
+
+    /// @param listener runs before what is appended takes another block; it may close cursors
+    public void beforeGrowth(Runnable listener) {
+        beforeGrowth = listener;
     }
 
     /// Bytes of history: the offset of the last one.
@@ -131,6 +137,8 @@ public final class ReplicationStream {
         while (left > 0) {
             Block block = tail;
             if (block == null || block.bytes.writableBytes() == 0) {
+                beforeGrowth.run();
+                trim();
                 block = addBlock(left);
             }
             int part = Math.min(left, block.bytes.writableBytes());

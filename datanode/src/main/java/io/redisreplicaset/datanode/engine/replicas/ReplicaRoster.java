@@ -46,6 +46,7 @@ public final class ReplicaRoster {
         this.core = core;
         this.outputs = outputs;
         this.nobodySinceNanos = core.clock().nanos();
+        core.stream().beforeGrowth(this::keepWithinBuffers);
     }
 
     /// @param unwanted hears of a copy whose replica is gone
@@ -226,14 +227,28 @@ public final class ReplicaRoster {
                 }
             }
             if (peer.isOverLimit(limits, nowNanos)) {
-                core.log()
-                        .warning("Client id=" + peer.client().id() + " addr="
-                                + peer.client().connection().remoteAddress() + " (replica " + peer.name()
-                                + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
-                                + peer.heldBytes() + " bytes wait for it");
-                drop(peer);
+                dropOverLimit(peer);
             }
         }
+    }
+
+    /// The next tick may be too late: the writes of one turn can fill all buffers, and that ends the node.
+    private void keepWithinBuffers() {
+        long mostBytes = core.memoryUse().shares().outputBytes();
+        for (int i = attached.size() - 1; i >= 0; i--) {
+            if (attached.get(i).heldBytes() > mostBytes) {
+                dropOverLimit(attached.get(i));
+            }
+        }
+    }
+
+    private void dropOverLimit(ReplicaPeer peer) {
+        core.log()
+                .warning("Client id=" + peer.client().id() + " addr="
+                        + peer.client().connection().remoteAddress() + " (replica " + peer.name()
+                        + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
+                        + peer.heldBytes() + " bytes wait for it");
+        drop(peer);
     }
 
     private static OutputLimitWatch.Limits limits(Settings settings, long mostBytes) {

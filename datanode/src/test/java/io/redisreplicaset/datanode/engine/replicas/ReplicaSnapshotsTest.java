@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.FakeConnection;
+import io.redisreplicaset.datanode.engine.MemoryShares;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFacts;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
@@ -263,5 +264,23 @@ final class ReplicaSnapshotsTest {
         assertThat(((FakeConnection) replica.client().connection()).closesAfterFlush)
                 .isTrue();
         assertThat(roster.attached()).isEqualTo(List.of());
+    }
+
+    @Test
+    void a_replica_that_takes_nothing_is_let_go_before_the_writes_of_one_turn_fill_the_buffers() {
+        int bufferBytes = 8 << 20;
+        node.core.memoryUse().shares(new MemoryShares(1L << 30, bufferBytes, bufferBytes));
+        node.settings.set(Directives.REPL_BACKLOG_BYTES, 1L << 20);
+        node.core.stream().capacity(1 << 20);
+        replica(true);
+        turns(1);
+
+        byte[] write = new byte[bufferBytes / 16];
+        for (int i = 0; i < 32; i++) {
+            node.core.stream().append(write, 0, write.length);
+            assertThat(node.core.stream().allocatedBytes()).isLessThan(bufferBytes * 3L / 4);
+        }
+
+        assertThat(roster.attached()).isEmpty();
     }
 }
