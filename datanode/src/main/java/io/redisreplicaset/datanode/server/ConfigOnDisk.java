@@ -13,22 +13,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// The `redis.conf` that the node was started with; replaced whole, or not at all.
-record ConfigOnDisk(Path file) implements ConfigChanges.ConfigFile {
+record ConfigOnDisk(Path file, AwaitedFileWork disk) implements ConfigChanges.ConfigFile {
+    ConfigOnDisk(Path file) {
+        this(file, new AwaitedFileWork());
+    }
+
     @Override
     public List<String> read() throws IOException {
-        return Files.readAllLines(file);
+        return disk.run(() -> Files.readAllLines(file));
     }
 
     @Override
     public void write(List<String> lines) throws IOException {
         String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
-        replace(file, text.getBytes(StandardCharsets.UTF_8));
+        disk.run(() -> replace(file, text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Puts other bytes into a file, all or none.
     ///
+    /// @return the file
     /// @throws IOException names the file, and why the disk refused
-    static void replace(Path file, byte[] text) throws IOException {
+    static Path replace(Path file, byte[] text) throws IOException {
         Path temporary = file.resolveSibling(
                 file.getFileName() + ".new-" + ProcessHandle.current().pid());
         try {
@@ -36,7 +41,7 @@ record ConfigOnDisk(Path file) implements ConfigChanges.ConfigFile {
             try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 written.force(true);
             }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            return Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException refused) {
             // On a full disk half a file would only take what room is left.
             Files.deleteIfExists(temporary);

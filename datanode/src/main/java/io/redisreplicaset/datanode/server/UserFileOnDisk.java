@@ -7,7 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The file of users that `aclfile` names.
-record UserFileOnDisk(Path file) implements AccessControl.UserFile {
+record UserFileOnDisk(Path file, AwaitedFileWork disk) implements AccessControl.UserFile {
+    UserFileOnDisk(Path file) {
+        this(file, new AwaitedFileWork());
+    }
+
     @Override
     public String path() {
         return file.toString();
@@ -16,7 +20,7 @@ record UserFileOnDisk(Path file) implements AccessControl.UserFile {
     @Override
     public byte[] read() throws IOException {
         try {
-            return Files.readAllBytes(file);
+            return disk.run(() -> Files.readAllBytes(file));
         } catch (IOException refused) {
             throw new IOException(DiskReason.of(refused), refused);
         }
@@ -24,6 +28,6 @@ record UserFileOnDisk(Path file) implements AccessControl.UserFile {
 
     @Override
     public void write(byte[] text) throws IOException {
-        ConfigOnDisk.replace(file, text);
+        disk.run(() -> ConfigOnDisk.replace(file, text));
     }
 }

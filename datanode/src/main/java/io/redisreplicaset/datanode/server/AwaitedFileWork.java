@@ -1,0 +1,42 @@
+package io.redisreplicaset.datanode.server;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/// Work on one small file that the loop waits for, but not so long that the liveness probe ends the node. Work that was
+/// given up may still be finished by the disk; until then no other is begun, so an older text never replaces a newer.
+final class AwaitedFileWork {
+    private static final long PATIENCE_SECONDS = 10;
+
+    private @Nullable Future<?> last;
+
+    /// @throws IOException the work's own, or the disk has not answered
+    <T> T run(Callable<T> work) throws IOException {
+        if (last != null && !last.isDone()) {
+            throw new IOException("the disk has still not answered the request before this one");
+        }
+        FutureTask<T> task = new FutureTask<>(work);
+        last = task;
+        Thread.ofPlatform().daemon().name("small-file").start(task);
+        try {
+            return task.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException _) {
+            throw new IOException("the disk has not answered for " + PATIENCE_SECONDS + " seconds");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for the disk was interrupted");
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException refused) {
+                throw refused;
+            }
+            throw new IllegalStateException("the work on a file met a fault of its own", failed);
+        }
+    }
+}

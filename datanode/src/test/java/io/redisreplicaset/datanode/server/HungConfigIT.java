@@ -1,0 +1,32 @@
+package io.redisreplicaset.datanode.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.wire.Wire;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A named pipe that nobody writes to stands for a file on a disk that never answers.
+final class HungConfigIT {
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void a_node_goes_on_when_the_disk_of_its_configuration_hangs() throws IOException, InterruptedException {
+        Path file = Files.writeString(folder.resolve("redis.conf"), "hz 10\n");
+        try (NodeProcess node = NodeProcess.serving(Wish.in(folder).withConfigFile(file));
+                Wire client = new Wire(node.port())) {
+            Files.delete(file);
+            assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                    .isZero();
+
+            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("has not answered for");
+            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("has still not answered");
+            assertThat(client.say("PING")).isEqualTo("PONG");
+        }
+    }
+}
