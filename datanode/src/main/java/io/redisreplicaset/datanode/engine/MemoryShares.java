@@ -21,6 +21,9 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// An array of Java holds a little more: what is small has its place also behind the largest reply.
     private static final int MOST_REPLY_BYTES = Integer.MAX_VALUE - (64 << 20);
 
+    /// A request that changes no more than this is never refused for it.
+    private static final long LEAST_CHANGES_BYTES = 128 << 10;
+
     /// However large the heap was chosen, the data gets something.
     private static final int LEAST_PART = 8;
 
@@ -43,7 +46,7 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// What the changes of one script or transaction may take of the heap, here and on a replica, which keeps all of
     /// them until the last has come.
     long changesBytes() {
-        return bufferBytes == 0 ? Long.MAX_VALUE : Math.min(heapBytes, bufferBytes) / 2;
+        return bufferBytes == 0 ? Long.MAX_VALUE : Math.max(LEAST_CHANGES_BYTES, Math.min(heapBytes, bufferBytes) / 2);
     }
 
     /// What data may take with all that comes with them.
