@@ -268,7 +268,7 @@ final class DataNode {
     }
 
     /// A fault of ours: says what is known, and leaves the data on disk as it is.
-    void die(RuntimeException fault) {
+    void die(Throwable fault) {
         log.warning("The node stops: " + fault.getMessage());
         StackTraceText.lines(fault).forEach(log::raw);
     }

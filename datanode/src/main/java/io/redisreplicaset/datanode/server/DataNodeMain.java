@@ -4,6 +4,8 @@ import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.ConfigException;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /// `rrs-node`: parse, run, end. Every error at start is one line on standard error, and exit code 1.
 public final class DataNodeMain {
@@ -44,10 +46,15 @@ public final class DataNodeMain {
             System.err.println("rrs-node: " + refused.getMessage());
             return START_FAILED;
         }
+        return exitCode(node::run, node::die);
+    }
+
+    /// An error, such as a lack of buffers, is a fault too: a JVM whose last thread ends by one would exit with 0.
+    static int exitCode(IntSupplier node, Consumer<Throwable> lastWords) {
         try {
-            return node.run();
-        } catch (RuntimeException fault) {
-            node.die(fault);
+            return node.getAsInt();
+        } catch (RuntimeException | Error fault) {
+            lastWords.accept(fault);
             return FAULT;
         }
     }

@@ -1,0 +1,24 @@
+package io.redisreplicaset.datanode.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class DataNodeMainTest {
+    @Test
+    void an_error_ends_the_node_as_a_fault_and_not_as_a_success() {
+        Error error = new StackOverflowError();
+        List<Throwable> told = new ArrayList<>();
+
+        int code = DataNodeMain.exitCode(
+                () -> {
+                    throw error;
+                },
+                told::add);
+
+        assertThat(code).isEqualTo(70);
+        assertThat(told).containsExactly(error);
+    }
+}
