@@ -128,10 +128,13 @@ final class Expiry implements KeyLookup, InfoSource {
         return found.hasFieldTimes() && !hasLivingFields(in, found, mostFields) ? null : found;
     }
 
-    /// Writes may close while a script goes on. Its commands reach the replicas all the same, and would find there what
-    /// was only hidden here.
+    /// Writes may close while a script goes on: its commands would find on the replicas what was only hidden here.
+    /// A read leaves a key to the sweep where its request has gathered enough.
     private boolean deletesFor(Invocation in) {
-        return !isReplica.getAsBoolean() || (in.spec().has(CommandFlag.WRITE) && propagation.isOpen());
+        if (in.spec().has(CommandFlag.WRITE)) {
+            return !isReplica.getAsBoolean() || propagation.isOpen();
+        }
+        return !isReplica.getAsBoolean() && in.node().heapRoomBytes() > 0;
     }
 
     /// A hash whose fields are all over is none.

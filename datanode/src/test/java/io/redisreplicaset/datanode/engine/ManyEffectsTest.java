@@ -113,4 +113,15 @@ final class ManyEffectsTest {
                 .hasSize(900)
                 .doesNotHaveDuplicates();
     }
+
+    @Test
+    void reads_that_meet_too_many_expired_keys_hide_the_rest() {
+        node.engine.activeExpiry(false);
+        given(600, i -> "SET " + i + LONG + " 1 PX 1");
+        node.clock.advanceMillis(2);
+
+        assertThat(client.send("SCAN 0 COUNT 10000")).doesNotContain(LONG);
+
+        assertLittleWasToldAndAllOfIt();
+    }
 }
