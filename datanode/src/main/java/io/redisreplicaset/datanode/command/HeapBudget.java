@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.command;
 
-/// The heap that one command may take for elements that it gathers, and for what it tells the replicas. The heap is
-/// far smaller than the data, and a node that runs out of it ends: so a short request for millions of elements is
-/// refused, or does a part of its work where its reply can say so.
+/// The heap that one command may take for elements that it gathers, and for what it tells the replicas. The heap is far
+/// smaller than the data, and a node that runs out of it ends: so a short request for millions of elements is refused,
+/// or does a part of its work where its reply can say so.
 ///
 /// What comes from upstream has no bound here: it has passed that of the master.
 public final class HeapBudget {

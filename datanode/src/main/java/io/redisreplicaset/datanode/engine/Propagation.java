@@ -46,10 +46,8 @@ public final class Propagation {
         isQuiet = wanted;
     }
 
-    /// A master was deposed in the middle of a request that has changed data. All changes of that request still become
-    /// the end of the history that this node wrote: the data must be what the history says, or an election that rests
-    /// on
-    /// this node would rest on nothing.
+    /// A master was deposed in the middle of a request that has changed data. All of those changes still end its
+    /// history: an election may rest on this node, so its data must be what its history says.
     void staysOpen(boolean wanted) {
         staysOpen = wanted;
     }

@@ -122,9 +122,8 @@ public final class ReplicaSide {
                 : List.of();
     }
 
-    /// A command of the history was refused here before it changed anything. The node is not intact, but keeps its data
-    /// until a copy is whole, and tells how far they go: all replicas may have refused that command, and the master may
-    /// die next.
+    /// A command of the history was refused here before it changed anything. The node is not intact, but keeps its
+    /// data until a copy is whole: all replicas may have refused that command, and the master may die next.
     public List<Effect> commandRefused(long nowNanos) {
         node.history.fallShort(node.promises.promisedEpoch(), nowNanos);
         return List.of(new Notify(StatusEvent.INTACT));
