@@ -120,12 +120,21 @@ final class Expiry implements KeyLookup, InfoSource {
             return found;
         }
         if (found.hasExpiry() && found.isExpired(in.nowMillis())) {
-            if (!isReplica.getAsBoolean()) {
+            if (deletesFor(in)) {
                 delete(in.database(), found);
             }
             return null;
         }
         return found.hasFieldTimes() && !hasLivingFields(in, found, mostFields) ? null : found;
+    }
+
+    /// Writes may close while a script goes on: its commands would find on the replicas what was only hidden here.
+    /// A read leaves a key to the sweep where its request has gathered enough.
+    private boolean deletesFor(Invocation in) {
+        if (in.spec().has(CommandFlag.WRITE)) {
+            return !isReplica.getAsBoolean() || propagation.isOpen();
+        }
+        return !isReplica.getAsBoolean() && in.node().heapRoomBytes() > 0;
     }
 
     /// A hash whose fields are all over is none.
@@ -135,7 +144,7 @@ final class Expiry implements KeyLookup, InfoSource {
             return true;
         }
         boolean isLiving = hash.seen() > 0;
-        if (!isReplica.getAsBoolean()) {
+        if (deletesFor(in)) {
             stats.expiredFields += deletions.expiredFields(in.database(), key, hash, mostFields);
         }
         return isLiving;

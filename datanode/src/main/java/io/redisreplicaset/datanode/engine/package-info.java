@@ -41,6 +41,7 @@
 /// | [ReplyGate] | holds replies back until a quorum has what they tell of |
 /// | [OutputRoom] | what replies may take until they have left: who is slowed down, who is closed |
 /// | [SetMembership] | what replication asks and tells the set's membership |
+/// | [GatheredCommands] | the changes of one request, until they are appended to the history |
 /// | [UnappliedCommand] | a command of the history that failed here |
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
 /// | `Scripts`, `ScriptRun`, `ScriptHeap` | scripts, the commands that they call, and the memory that they take |

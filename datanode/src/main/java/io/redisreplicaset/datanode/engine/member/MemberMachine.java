@@ -12,7 +12,6 @@ import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.NodeMembership;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.Outcome;
-import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.StatusEvent;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -66,7 +65,7 @@ final class MemberMachine {
     @Nullable
     NodeMembership membershipIfLoaded() {
         long offset = core.stream().offset();
-        if (membership != null && offset != appendedOffset && membership.role() == Role.MASTER) {
+        if (membership != null && offset != appendedOffset && membership.isOrWasMaster()) {
             appendedOffset = offset;
             membership.appended(offset);
         }
