@@ -15,7 +15,10 @@ import java.nio.ByteOrder;
 final class Crc64 {
     private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long[][] TABLES = tables();
+    private static final int ROW = 256;
+
+    /// All eight in one array, whose length the compiler knows: it checks no index.
+    private static final long[] TABLES = tables();
 
     private long value;
 
@@ -29,35 +32,35 @@ final class Crc64 {
         int end = offset + length;
         for (int wholeEnd = offset + (length & ~7); at < wholeEnd; at += 8) {
             long word = crc ^ (long) LONG.get(bytes, at);
-            crc = TABLES[7][(int) (word & 0xff)]
-                    ^ TABLES[6][(int) ((word >>> 8) & 0xff)]
-                    ^ TABLES[5][(int) ((word >>> 16) & 0xff)]
-                    ^ TABLES[4][(int) ((word >>> 24) & 0xff)]
-                    ^ TABLES[3][(int) ((word >>> 32) & 0xff)]
-                    ^ TABLES[2][(int) ((word >>> 40) & 0xff)]
-                    ^ TABLES[1][(int) ((word >>> 48) & 0xff)]
-                    ^ TABLES[0][(int) (word >>> 56)];
+            crc = TABLES[7 * ROW + (int) (word & 0xff)]
+                    ^ TABLES[6 * ROW + (int) ((word >>> 8) & 0xff)]
+                    ^ TABLES[5 * ROW + (int) ((word >>> 16) & 0xff)]
+                    ^ TABLES[4 * ROW + (int) ((word >>> 24) & 0xff)]
+                    ^ TABLES[3 * ROW + (int) ((word >>> 32) & 0xff)]
+                    ^ TABLES[2 * ROW + (int) ((word >>> 40) & 0xff)]
+                    ^ TABLES[ROW + (int) ((word >>> 48) & 0xff)]
+                    ^ TABLES[(int) (word >>> 56)];
         }
         for (; at < end; at++) {
-            crc = TABLES[0][(int) ((crc ^ bytes[at]) & 0xff)] ^ (crc >>> 8);
+            crc = TABLES[(int) ((crc ^ bytes[at]) & 0xff)] ^ (crc >>> 8);
         }
         value = crc;
     }
 
-    /// `tables[k][b]` is what byte `b` does to the checksum when `k` more bytes follow it.
-    private static long[][] tables() {
-        long[][] tables = new long[8][256];
-        for (int b = 0; b < 256; b++) {
+    /// `tables[k * ROW + b]` is what byte `b` does to the checksum when `k` more bytes follow it.
+    private static long[] tables() {
+        long[] tables = new long[8 * ROW];
+        for (int b = 0; b < ROW; b++) {
             long crc = b;
             for (int bit = 0; bit < 8; bit++) {
                 crc = (crc & 1) == 0 ? crc >>> 1 : (crc >>> 1) ^ REFLECTED_POLYNOMIAL;
             }
-            tables[0][b] = crc;
+            tables[b] = crc;
         }
         for (int k = 1; k < 8; k++) {
-            for (int b = 0; b < 256; b++) {
-                long before = tables[k - 1][b];
-                tables[k][b] = tables[0][(int) (before & 0xff)] ^ (before >>> 8);
+            for (int b = 0; b < ROW; b++) {
+                long before = tables[(k - 1) * ROW + b];
+                tables[k * ROW + b] = tables[(int) (before & 0xff)] ^ (before >>> 8);
             }
         }
         return tables;

@@ -14,6 +14,15 @@ final class RdbOutput {
     /// Shorter ones gain nothing from packing.
     private static final int MIN_PACKED_BYTES = 21;
 
+    /// Tokens, ids and hashes never pack, and to try takes half of a snapshot's time. Where so many short strings in a
+    /// row have not packed, only a sample is tried, until one does again.
+    private static final int FAILURES_BEFORE_SAMPLING = 64;
+
+    /// Odd, so that keys and values, which come in turn, are both sampled.
+    private static final int SAMPLED_PART = 17;
+
+    private static final int MAX_SHORT_BYTES = 256;
+
     /// Text of more characters is no 32-bit number.
     private static final int MAX_INT_CHARACTERS = 11;
 
@@ -25,6 +34,7 @@ final class RdbOutput {
     private byte[] buffer = new byte[64 * 1024];
     private byte[] scratch = new byte[1024];
     private int length;
+    private long unpackedInARow;
 
     RdbOutput(boolean packsStrings) {
         this.packsStrings = packsStrings;
@@ -101,7 +111,7 @@ final class RdbOutput {
                 return;
             }
         }
-        if (packsStrings && count >= MIN_PACKED_BYTES && lzf.pack(bytes, offset, count)) {
+        if (packsStrings && count >= MIN_PACKED_BYTES && pack(bytes, offset, count)) {
             oneByte((RdbOpcode.LENGTH_ENCODED << 6) | RdbOpcode.STRING_LZF);
             length(lzf.length());
             length(count);
@@ -110,6 +120,16 @@ final class RdbOutput {
         }
         length(count);
         raw(bytes, offset, count);
+    }
+
+    private boolean pack(byte[] bytes, int offset, int count) {
+        if (count > MAX_SHORT_BYTES) {
+            return lzf.pack(bytes, offset, count);
+        }
+        boolean isTried = unpackedInARow < FAILURES_BEFORE_SAMPLING || unpackedInARow % SAMPLED_PART == 0;
+        boolean isPacked = isTried && lzf.pack(bytes, offset, count);
+        unpackedInARow = isPacked ? 0 : unpackedInARow + 1;
+        return isPacked;
     }
 
     /// A string that is the text of a number.

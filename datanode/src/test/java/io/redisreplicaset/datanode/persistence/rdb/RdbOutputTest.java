@@ -1,0 +1,32 @@
+package io.redisreplicaset.datanode.persistence.rdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+final class RdbOutputTest {
+    private final RdbOutput out = new RdbOutput(true);
+
+    private boolean packs(byte[] string) {
+        out.clear();
+        out.string(string, 0, string.length);
+        return out.size() < string.length;
+    }
+
+    @Test
+    void after_much_noise_short_strings_are_sampled_until_one_packs_and_long_ones_are_always_tried() {
+        byte[] noise = new byte[64];
+        new Random(1).nextBytes(noise);
+        for (int i = 0; i < 1000; i++) {
+            assertThat(packs(noise)).isFalse();
+        }
+
+        assertThat(packs(new byte[1000])).isTrue();
+        int missed = 0;
+        for (int i = 0; i < 1000; i++) {
+            missed += packs(new byte[64]) ? 0 : 1;
+        }
+        assertThat(missed).isBetween(1, 16);
+    }
+}
