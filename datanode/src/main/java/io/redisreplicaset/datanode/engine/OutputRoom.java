@@ -52,9 +52,11 @@ public final class OutputRoom {
         Connection connection = client.connection();
         long unread = connection.pendingBytes();
         // Many clients read only when they have written their whole pipeline: to wait for those would be a deadlock.
+        // A subscriber's messages come unasked, and only its next request can stop them.
         return unread > ReplyGate.MAX_HELD_BYTES_A_CLIENT
                 && unread > mostBytes.getAsLong() / CLIENTS_PART
-                && connection.inputBytes() <= Connection.MAX_BYTES_AHEAD;
+                && connection.inputBytes() <= Connection.MAX_BYTES_AHEAD
+                && client.subscriptions().count() == 0;
     }
 
     /// Makes room for a reply. That may close any client, also the receiver.

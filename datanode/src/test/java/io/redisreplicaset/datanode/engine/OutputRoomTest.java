@@ -44,6 +44,17 @@ final class OutputRoomTest {
     }
 
     @Test
+    void a_subscriber_that_has_fallen_behind_can_unsubscribe() {
+        client.send("SUBSCRIBE news");
+        client.connection.pendingBytes = 2 * MB;
+
+        client.send("UNSUBSCRIBE news");
+        node.turn();
+
+        assertThat(other.send("PUBLISH news more")).isEqualTo(":0");
+    }
+
+    @Test
     void requests_for_data_wait_while_too_much_waits_for_a_quorum() {
         node.core.replyGate().on(true);
         client.send("SET", "large", "x".repeat(4 * MB));
