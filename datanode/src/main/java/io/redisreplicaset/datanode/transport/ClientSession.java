@@ -197,7 +197,9 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     }
 
     private void boundPending(Client itsClient) {
-        if (pendingLength > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+        // Requests that pile up because this node slows their client down are not the client's fault.
+        int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
+        if (pendingLength - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
             engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
                     + remoteAddress);
             close();

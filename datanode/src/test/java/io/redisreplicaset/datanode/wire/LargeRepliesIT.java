@@ -53,6 +53,24 @@ final class LargeRepliesIT {
     }
 
     @Test
+    void a_pipeline_that_is_slowed_down_is_not_closed_for_what_it_has_sent_ahead() throws IOException {
+        try (MemberSet set = smallSet("async");
+                Wire client = set.node(0).client()) {
+            assertThat(client.say("CONFIG", "SET", "client-query-buffer-limit", "1mb"))
+                    .isEqualTo("OK");
+
+            client.sendText("GET large\r\n".repeat(9) + ("TYPE " + "k".repeat(4000) + "\r\n").repeat(3000));
+
+            for (int i = 0; i < 9; i++) {
+                assertThat(client.readText().length()).isEqualTo(VALUE.length());
+            }
+            for (int i = 0; i < 3000; i++) {
+                assertThat(client.readText()).isEqualTo("none");
+            }
+        }
+    }
+
+    @Test
     void clients_that_do_not_read_are_closed_before_the_buffers_are_full() throws IOException {
         List<Wire> deaf = new ArrayList<>();
         try (MemberSet set = smallSet("quorum");
