@@ -53,6 +53,13 @@ final class SystemMemory implements EnginePart {
             throw new ConfigException("repl-backlog-size: wanted at most " + shares.outputBytes()
                     + " bytes, half of this process's buffers (-XX:MaxDirectMemorySize), got " + backlog);
         }
+        long configured = settings.whole(Directives.MAX_MEMORY);
+        long maxBytes = configured == 0 ? shares.dataBytes() : configured;
+        // A member always keeps a backlog. Once that is full, no key would have a place beside it.
+        if (backlog >= maxBytes && !settings.get(Directives.REPLICASET_ID).isEmpty()) {
+            throw new ConfigException("repl-backlog-size: wanted less than maxmemory, towards which it counts ("
+                    + maxBytes + " bytes), got " + backlog);
+        }
         if (settings.whole(Directives.PROTO_MAX_BULK_BYTES) > shares.valueBytes()) {
             log.notice("proto-max-bulk-len is " + shares.valueBytes()
                     + ": larger values need more heap (-Xmx) and buffers (-XX:MaxDirectMemorySize)");

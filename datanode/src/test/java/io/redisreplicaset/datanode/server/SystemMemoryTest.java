@@ -55,4 +55,13 @@ final class SystemMemoryTest {
         assertThatThrownBy(() -> SystemMemory.requireEnough(128 << 20))
                 .hasMessage("memory limit: wanted at least 200 MiB, got 128 MiB");
     }
+
+    @Test
+    void a_member_whose_backlog_would_evict_every_key_is_refused() {
+        EngineUnderTest node = new EngineUnderTest("replicaset-id orders", "maxmemory 2mb", "repl-backlog-size 4mb");
+
+        assertThatThrownBy(() -> SystemMemory.fit(node.core.settings(), node.core.log()))
+                .hasMessage(
+                        "repl-backlog-size: wanted less than maxmemory, towards which it counts (2097152 bytes), got 4194304");
+    }
 }
