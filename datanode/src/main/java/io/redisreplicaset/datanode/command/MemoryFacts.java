@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command;
 /// Where memory has gone, in bytes, as INFO and MEMORY tell of it.
 ///
 /// ```
-///   process  =  heap + resident;   resident >= active >= allocated      (holes, and pieces that are free)
+///   process  =  JVM + resident;    resident >= active >= allocated      (holes, and pieces that are free)
 ///   used     =  allocated + backlog + clients;   used = overhead + dataset
 /// ```
 /// @param used what `maxmemory` limits

@@ -136,7 +136,8 @@ public final class MemoryUse {
                 memory.usedBytes(),
                 memory.takenBytes(),
                 memory.residentBytes(),
-                memory.residentBytes() + Runtime.getRuntime().totalMemory());
+                ResidentMemory.bytes()
+                        .orElse(memory.residentBytes() + Runtime.getRuntime().totalMemory()));
     }
 
     private void notePeak() {

@@ -58,6 +58,7 @@
 /// | [MemoryRoom] | how much memory there is for data that come all at once |
 /// | [LoadProgress] | how far a snapshot is that is being loaded |
 /// | [Rates], [ProcessorTime], `TurnTimer` | speeds, processor time and the longest turn, for INFO |
+/// | `ResidentMemory` | what the whole process takes, for INFO |
 /// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | ports: time, log lines, the process |
 @NullMarked
 package io.redisreplicaset.datanode.engine;
