@@ -706,7 +706,7 @@ spec:
                     type: integer
                 type: object
               image:
-                description: "Image of the data node. Default: the one that the operator was configured with when a pod is created, so an upgrade of the operator restarts no pod."
+                description: "Image of the data node. Default: the one that the operator is configured with, so an upgrade of the operator brings a rolling update."
                 maxLength: 512
                 minLength: 1
                 type: string

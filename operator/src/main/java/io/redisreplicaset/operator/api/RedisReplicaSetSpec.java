@@ -65,9 +65,8 @@ public record RedisReplicaSetSpec(
         @SpecReplicas
         int replicas,
 
-        @JsonPropertyDescription(
-                "Image of the data node. Default: the one that the operator was configured with when a pod is created,"
-                        + " so an upgrade of the operator restarts no pod.")
+        @JsonPropertyDescription("Image of the data node. Default: the one that the operator is configured with,"
+                + " so an upgrade of the operator brings a rolling update.")
         @Size(min = 1, max = Bounds.IMAGE_CHARS)
         @Nullable
         String image,
