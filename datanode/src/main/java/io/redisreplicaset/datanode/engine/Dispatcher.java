@@ -41,7 +41,7 @@ final class Dispatcher {
 
     private Invocation nested;
     private Invocation scripted;
-    private RespWriter muted = new RespWriter(512);
+    private MutedReplies muted = new MutedReplies();
 
     /// No connection is being read: only then a script can let others be served if it takes long.
     private boolean isBetweenTurns;
@@ -151,7 +151,7 @@ final class Dispatcher {
             return;
         }
         boolean isMuted = client.replyMode() != Client.ReplyMode.ON;
-        RespWriter spoken = isMuted ? mute(client) : reply;
+        RespWriter spoken = isMuted ? muted.mute(client) : reply;
         int replyMark = spoken.length();
         CommandSpec spec = null;
         try {
@@ -191,7 +191,7 @@ final class Dispatcher {
             reply.truncate(replyMark);
         }
         if (!client.isParked() && (client.replyMode() != Client.ReplyMode.ON || isMuted)) {
-            settleReplyMode(client, reply, isMuted);
+            muted.settleReplyMode(client, reply, isMuted);
         }
         if (!isMeanwhile) {
             node.invalidations().ends(client, spec);
@@ -214,11 +214,7 @@ final class Dispatcher {
 
     /// Answers a command that was parked in the middle.
     void answer(Client client, RespWriter reply, Consumer<RespWriter> answer) {
-        boolean isMuted = client.replyMode() != Client.ReplyMode.ON;
-        answer.accept(isMuted ? mute(client) : reply);
-        if (isMuted) {
-            settleReplyMode(client, reply, true);
-        }
+        muted.answer(client, reply, answer);
     }
 
     /// What an admitted request has to wait for; null where it runs now.
@@ -294,14 +290,14 @@ final class Dispatcher {
     void meanwhile(Runnable served) {
         Invocation itsInvocation = invocation;
         Invocation itsNested = nested;
-        RespWriter itsMuted = muted;
+        MutedReplies itsMuted = muted;
         boolean itTouchedData = touchedData;
         long itsMillis = nowMillis;
         long itsNanos = lastNanos;
         boolean wroteHistory = isDeposed || node.replication().writesHistory();
         invocation = newInvocation();
         nested = newInvocation();
-        muted = new RespWriter(512);
+        muted = new MutedReplies();
         isMeanwhile = true;
         isBetweenTurns = false;
         try {
@@ -378,7 +374,7 @@ final class Dispatcher {
     /// A reply need not be finished for which its client would be closed. But what changes data is always finished, and
     /// what comes behind the reply has its place.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
-        boolean mayBeGivenUp = in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !reply.equals(muted);
+        boolean mayBeGivenUp = in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !muted.swallow(reply);
         reply.begin(mayBeGivenUp ? mostOutputBytes : Integer.MAX_VALUE);
         try {
             handler.run(in);
@@ -482,7 +478,7 @@ final class Dispatcher {
                 continue;
             }
             call(client, queued.spec(), queued.request(), exec.reply(), nested, true);
-            if (exec.reply().length() == mark && !exec.reply().equals(muted)) {
+            if (exec.reply().length() == mark && !muted.swallow(exec.reply())) {
                 // CLIENT REPLY and REPLCONF may have nothing to say, which would shift the replies behind them.
                 exec.reply().nil();
             }
@@ -519,23 +515,5 @@ final class Dispatcher {
     /// The text of an error without `ERR`; another code stays.
     private static String withoutCode(String error) {
         return error.startsWith("ERR ") ? error.substring(4) : error;
-    }
-
-    /// CLIENT REPLY OFF and SKIP: what a command answers goes nowhere. What is pushed to the client meanwhile, the
-    /// confirmations of its subscriptions among it, takes another way and arrives.
-    private RespWriter mute(Client client) {
-        muted.clear();
-        muted.protocol(client.protocol());
-        return muted;
-    }
-
-    private void settleReplyMode(Client client, RespWriter reply, boolean wasMuted) {
-        switch (client.replyMode()) {
-            // CLIENT REPLY ON is the first that is answered again.
-            case ON -> reply.raw(muted.buffer(), 0, wasMuted ? muted.length() : 0);
-            case OFF -> {}
-            case SKIP_NEXT -> client.replyMode(Client.ReplyMode.SKIPPING);
-            case SKIPPING -> client.replyMode(Client.ReplyMode.ON);
-        }
     }
 }

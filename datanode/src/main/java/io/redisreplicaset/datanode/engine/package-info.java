@@ -29,6 +29,7 @@
 /// | [EnginePart] | a part that has work to do by the clock and at the end of each turn |
 /// | [Dispatcher] | from a request to its reply |
 /// | `CommandLookup` | which command a request names |
+/// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
 /// | [LookAhead] | fetches the keys of pipelined requests before they run |
 /// | [Admission], [Circumstances], [DataGate] | whether a command may run, as this node is now |
 /// | [ConnectionLimit] | `maxclients`, and the places that are kept for the set |
