@@ -37,6 +37,7 @@ final class ArchitectureTest {
             row("membership", "replication"),
             row("persistence", "failure", "keyspace", "resp", "text", "value"),
             row("script", "resp", "text"),
+            row("sentinel", "config", "membership", "resp", "text"),
             row(
                     "command",
                     "acl",
@@ -49,6 +50,7 @@ final class ArchitectureTest {
                     "persistence",
                     "resp",
                     "script",
+                    "sentinel",
                     "text",
                     "value"),
             row(
@@ -79,6 +81,7 @@ final class ArchitectureTest {
                     "membership",
                     "persistence",
                     "resp",
+                    "sentinel",
                     "text"),
             row(
                     "server",
@@ -95,6 +98,7 @@ final class ArchitectureTest {
                     "membership",
                     "persistence",
                     "resp",
+                    "sentinel",
                     "text")));
 
     /// The same for the packages inside of `engine`, whose order its `package-info.java` draws.
@@ -130,6 +134,7 @@ final class ArchitectureTest {
         "acl",
         "replication",
         "membership",
+        "sentinel",
         "persistence.rdb"
     };
 

@@ -26,6 +26,10 @@ public final class ConfigText {
             return name().equalsIgnoreCase("user");
         }
 
+        public boolean isOfSentinel() {
+            return name().equalsIgnoreCase("sentinel");
+        }
+
         /// Where and what, for an error. The words of a command line may have blanks in them.
         public String place() {
             String what = number > 0
@@ -75,7 +79,7 @@ public final class ConfigText {
     }
 
     /// A value as it must stand in the file so that it is read back the same.
-    static String quoted(String value) {
+    public static String quoted(String value) {
         boolean isPlain = !value.isEmpty()
                 && value.chars().allMatch(c -> c > ' ' && c < 127 && c != '"' && c != '\'' && c != '\\' && c != '#');
         if (isPlain) {

@@ -1,0 +1,44 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import io.netty.util.NetUtil;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Where a server or a Sentinel listens.
+///
+/// @param host a name, or an IP address; the latter is kept in its shortest form
+public record Address(String host, int port) {
+    private static final Pattern HOST = Pattern.compile("[\\w:][\\w.:%-]{0,254}");
+    static final int LAST_PORT = 65_535;
+
+    public Address {
+        byte[] literal = host.indexOf(':') < 0 ? null : NetUtil.createByteArrayFromIpAddressString(host);
+        host = literal == null ? host : NetUtil.bytesToIpAddress(literal);
+    }
+
+    /// Empty where the words are no host and port.
+    static Optional<Address> parse(String host, String port) {
+        long number = Fields.natural(port);
+        return isHost(host) && number >= 1 && number <= LAST_PORT
+                ? Optional.of(new Address(host, (int) number))
+                : Optional.empty();
+    }
+
+    static boolean isHost(String word) {
+        return HOST.matcher(word).matches();
+    }
+
+    boolean isNumeric() {
+        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+    }
+
+    /// The form that events have: `host port`.
+    String words() {
+        return host + " " + port;
+    }
+
+    @Override
+    public String toString() {
+        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+    }
+}

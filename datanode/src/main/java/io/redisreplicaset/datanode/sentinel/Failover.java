@@ -1,0 +1,210 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import java.util.Optional;
+
+/// One attempt of this Sentinel to give a group another master.
+///
+/// ```
+///   Electing --won, or forced--> Selecting --> Ordering --sent--> Awaiting --says master--> Spreading --> switch
+///      | lost, too long             | nobody      | too long         | too long
+///      '----------------------------'-------------'------------------'--> aborted
+/// ```
+/// From `Spreading` on there is no way back: the new configuration is on disk and in every hello.
+final class Failover {
+    /// Until the next attempt, where the disk has refused the vote.
+    private static final long DISK_RETRY_MILLIS = 5000;
+
+    private sealed interface Stage {}
+
+    private record Electing() implements Stage {}
+
+    private record Selecting() implements Stage {}
+
+    private record Ordering(Server chosen) implements Stage {}
+
+    /// @param connection the one that carried the order
+    private record Awaiting(Server chosen, long connection) implements Stage {}
+
+    private record Spreading(Server chosen, Repointing others) implements Stage {}
+
+    final long epoch;
+    final boolean isForced;
+
+    private final Group group;
+    private final Self self;
+    private final long begunAt;
+    private Stage stage = new Electing();
+    private long enteredAt;
+
+    private Failover(Group group, long epoch, boolean isForced) {
+        this.group = group;
+        this.self = group.self;
+        this.epoch = epoch;
+        this.isForced = isForced;
+        this.begunAt = self.now;
+        this.enteredAt = self.now;
+    }
+
+    /// @param isForced a person wants it: no other Sentinel is asked
+    /// @return whether it has begun, which takes a disk that keeps this Sentinel's own vote
+    static boolean begin(Group group, boolean isForced) {
+        long epoch = group.self.epoch + 1;
+        group.self.reach(epoch, group);
+        group.warn("+try-failover", group.master.label());
+        if (!group.agreement.grant(new Vote(group.self.id, epoch))) {
+            group.agreement.standBack(DISK_RETRY_MILLIS);
+            group.warn("-failover-abort-not-elected", group.master.label());
+            return false;
+        }
+        group.failover = new Failover(group, epoch, isForced);
+        group.peers.forEach(peer -> peer.askedAt = Self.NEVER);
+        group.replicas.forEach(Server::askSoon);
+        group.stir();
+        return true;
+    }
+
+    void advance() {
+        switch (stage) {
+            case Electing _ -> countVotes();
+            case Selecting _ -> select();
+            case Ordering(Server chosen) -> order(chosen);
+            case Awaiting awaiting -> awaitPromotion(awaiting);
+            case Spreading spreading -> spread(spreading);
+        }
+    }
+
+    private void countVotes() {
+        switch (isForced ? Agreement.Result.WON : group.agreement.count(epoch)) {
+            case WON -> {
+                group.warn("+elected-leader", group.master.label());
+                if (self.crashesAfterElection) {
+                    self.emit(new SentinelEffect.Crash());
+                }
+                group.warn("+failover-state-select-slave", group.master.label());
+                enter(new Selecting());
+            }
+            case LOST -> abort("not-elected");
+            case SPLIT -> {
+                abort("not-elected");
+                group.agreement.standBack(self.millis(Period.ASK_PERIOD));
+            }
+            case OPEN -> {
+                if (isOverdue() || self.since(enteredAt) > self.millis(Period.ELECTION_TIMEOUT)) {
+                    abort("not-elected");
+                }
+            }
+        }
+    }
+
+    /// Offsets are compared as they are now: each candidate gets a moment to tell its own.
+    private void select() {
+        boolean awaitsReport = ReplicaChoice.candidates(group).anyMatch(replica -> replica.reportedAt < begunAt);
+        if (awaitsReport && self.since(enteredAt) < self.millis(Period.PING_PERIOD)) {
+            return;
+        }
+        Optional<Server> best = ReplicaChoice.best(group);
+        if (best.isEmpty()) {
+            abort("no-good-slave");
+            return;
+        }
+        group.warn("+selected-slave", best.get().label());
+        group.note("+failover-state-send-slaveof-noone", best.get().label());
+        enter(new Ordering(best.get()));
+    }
+
+    private void order(Server chosen) {
+        if (isOverdue()) {
+            abort("slave-timeout");
+        } else if (chosen.pulse.hasRoom()) {
+            chosen.promote();
+            group.note("+failover-state-wait-promotion", chosen.label());
+            enter(new Awaiting(chosen, chosen.pulse.link.connection()));
+        }
+    }
+
+    private void awaitPromotion(Awaiting awaiting) {
+        Server chosen = awaiting.chosen();
+        if (chosen.report.isMaster() && chosen.reportedAt >= enteredAt) {
+            commit(chosen);
+        } else if (isOverdue()) {
+            chosen.failedPromotionAt = self.now;
+            abort("slave-timeout");
+        } else if (chosen.pulse.hasRoom() && chosen.pulse.link.connection() != awaiting.connection()) {
+            // The order may have been lost with its connection.
+            chosen.promote();
+            stage = new Awaiting(chosen, chosen.pulse.link.connection());
+        }
+    }
+
+    private void commit(Server chosen) {
+        group.configEpoch = epoch;
+        enter(new Spreading(chosen, new Repointing(group, chosen)));
+        self.changed();
+        group.warn("+promoted-slave", chosen.label());
+        if (self.crashesAfterPromotion) {
+            self.emit(new SentinelEffect.Crash());
+        }
+        group.warn("+failover-state-reconf-slaves", group.master.label());
+        group.reconfigureClients("leader", group.master.shown(), chosen.shown());
+        group.greetAll();
+    }
+
+    /// Where the new master is down already, the switch is made at once: only then can it be failed over in its turn.
+    private void spread(Spreading spreading) {
+        if (!spreading.chosen().isDown && !spreading.others().advance()) {
+            if (!isOverdue()) {
+                return;
+            }
+            group.warn("+failover-end-for-timeout", group.master.label());
+            spreading.others().orderTheRest();
+        }
+        group.warn("+failover-end", group.master.label());
+        group.switchTo(spreading.chosen().address);
+    }
+
+    private boolean isOverdue() {
+        return self.since(enteredAt) > group.failoverTimeoutMillis();
+    }
+
+    private void enter(Stage next) {
+        stage = next;
+        enteredAt = self.now;
+        group.stir();
+    }
+
+    private void abort(String reason) {
+        group.warn("-failover-abort-" + reason, group.master.label());
+        group.failover = null;
+    }
+
+    /// Also a leader goes on asking: whoever has voted for it starts no failover beside this one.
+    boolean wantsVotes() {
+        return !(stage instanceof Spreading);
+    }
+
+    Optional<Server> promoted() {
+        return stage instanceof Spreading spreading ? Optional.of(spreading.chosen()) : Optional.empty();
+    }
+
+    /// The protocol's word for the stage.
+    String stageWord() {
+        return switch (stage) {
+            case Electing _ -> "wait_start";
+            case Selecting _ -> "select_slave";
+            case Ordering _ -> "send_slaveof_noone";
+            case Awaiting _ -> "wait_promotion";
+            case Spreading _ -> "reconf_slaves";
+        };
+    }
+
+    /// The protocol's word for a replica's part in the failover; empty for none.
+    String flagOf(Server replica) {
+        return switch (stage) {
+            case Electing _, Selecting _ -> "";
+            case Ordering(Server chosen) -> chosen.equals(replica) ? "promoted" : "";
+            case Awaiting awaiting -> awaiting.chosen().equals(replica) ? "promoted" : "";
+            case Spreading(Server chosen, Repointing others) ->
+                chosen.equals(replica) ? "promoted" : others.flagOf(replica);
+        };
+    }
+}

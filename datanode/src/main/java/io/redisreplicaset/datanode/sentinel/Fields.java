@@ -1,0 +1,65 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.text.DecimalText;
+import io.redisreplicaset.datanode.text.GlobPattern;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// A reply of names and values, in the order in which they are added; and the plain values of the protocol.
+final class Fields {
+    static final RespValue OK = new RespValue.Simple("OK");
+
+    private final Map<String, String> values = new LinkedHashMap<>();
+
+    Fields add(String name, String value) {
+        values.put(name, value);
+        return this;
+    }
+
+    Fields add(String name, long value) {
+        return add(name, Long.toString(value));
+    }
+
+    Map<String, String> asMap() {
+        return Collections.unmodifiableMap(values);
+    }
+
+    RespValue reply() {
+        return new RespValue.Mapping(values.entrySet().stream()
+                .flatMap(field -> Stream.of(bulk(field.getKey()), bulk(field.getValue())))
+                .toList());
+    }
+
+    static RespValue bulk(String text) {
+        return new RespValue.Bulk(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static RespValue array(RespValue... elements) {
+        return new RespValue.Sequence(List.of(elements));
+    }
+
+    static RespValue array(Stream<RespValue> elements) {
+        return new RespValue.Sequence(elements.toList());
+    }
+
+    static RespValue hostAndPort(Address address) {
+        return array(bulk(address.host()), bulk(Integer.toString(address.port())));
+    }
+
+    /// The number from 0 up that a word is; -1 where it is none.
+    static long natural(String word) {
+        byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
+        return DecimalText.isLong(bytes, 0, bytes.length)
+                ? Math.max(-1, DecimalText.parse(bytes, 0, bytes.length))
+                : -1;
+    }
+
+    static boolean matches(String pattern, String name) {
+        return GlobPattern.matches(pattern.getBytes(StandardCharsets.UTF_8), name.getBytes(StandardCharsets.UTF_8));
+    }
+}

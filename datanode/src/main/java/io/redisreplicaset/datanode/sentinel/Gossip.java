@@ -1,0 +1,89 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import java.util.List;
+
+/// Hellos: by them Sentinels find one another, and the configuration with the highest epoch spreads.
+final class Gossip {
+    private Gossip() {}
+
+    static Hello ownHello(Group group, Link over) {
+        Self self = group.self;
+        String host = self.options.text(Option.ANNOUNCE_IP);
+        int port = (int) self.options.number(Option.ANNOUNCE_PORT);
+        Address own = new Address(host.isEmpty() ? over.ownIp() : host, port == 0 ? self.identity.port() : port);
+        return new Hello(
+                own, self.id, self.epoch, group.name, group.servingMaster().shown(), group.configEpoch);
+    }
+
+    static void heard(Self self, String text) {
+        if (text.contains(self.id)) {
+            return;
+        }
+        Hello.parse(text).ifPresent(hello -> {
+            Group group = self.groups.get(hello.masterName());
+            if (group != null && self.reach(Math.max(hello.epoch(), hello.configEpoch()), group)) {
+                if (self.names.admits(hello.sender())) {
+                    meet(group, hello);
+                }
+                if (hello.configEpoch() > group.configEpoch && self.names.admits(hello.master())) {
+                    adopt(group, hello);
+                }
+            }
+        });
+    }
+
+    /// No id and no address is in a group twice: one Sentinel would have two votes.
+    private static void meet(Group group, Hello hello) {
+        for (Peer known : group.peers) {
+            if (known.id.equals(hello.id()) && known.isAt(hello.sender())) {
+                known.heardAt = group.self.now;
+                return;
+            }
+        }
+        boolean hasMoved = group.peers.stream().anyMatch(peer -> peer.id.equals(hello.id()));
+        forgetRivals(group, hello);
+        if (group.peers.size() == Group.MAX_PEERS) {
+            return;
+        }
+        Peer peer = new Peer(group, hello.sender(), hello.id());
+        group.peers.add(peer);
+        group.note(hasMoved ? "+sentinel-address-update" : "+sentinel", peer.label());
+        group.self.changed();
+        group.stir();
+    }
+
+    private static void forgetRivals(Group group, Hello hello) {
+        for (Peer known : List.copyOf(group.peers)) {
+            if (known.id.equals(hello.id())) {
+                group.note(
+                        "+sentinel-address-switch",
+                        group.master.label() + " ip " + hello.sender().host() + " port "
+                                + hello.sender().port() + " for " + hello.id());
+            } else if (known.isAt(hello.sender())) {
+                group.note("+sentinel-invalid-addr", known.label());
+            } else {
+                continue;
+            }
+            known.release();
+            group.peers.remove(known);
+        }
+    }
+
+    /// A failover of this Sentinel's own ends here: it began from a configuration that is no longer the newest.
+    private static void adopt(Group group, Hello hello) {
+        if (!group.servingMaster().isMaster()) {
+            group.switchTo(group.servingMaster().address);
+        }
+        group.configEpoch = hello.configEpoch();
+        group.failover = null;
+        group.self.changed();
+        if (!group.master.isAt(hello.master())) {
+            Address old = group.master.shown();
+            group.warn(
+                    "+config-update-from",
+                    "sentinel " + hello.id() + " " + hello.sender().words() + " @ " + group.name + " " + old.words());
+            group.switchTo(hello.master());
+            group.reconfigureClients("observer", old, group.master.shown());
+        }
+    }
+}

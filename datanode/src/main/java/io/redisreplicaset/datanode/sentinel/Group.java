@@ -1,0 +1,256 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// All that stands behind one master's name: the master, its replicas, and the other Sentinels that watch it.
+final class Group {
+    /// Each costs connections and a line in the file, and strangers can tell of any number.
+    static final int MAX_REPLICAS = 256;
+
+    static final int MAX_PEERS = 128;
+
+    /// Hellos are split at commas, and events at blanks.
+    private static final Pattern NAME = Pattern.compile("[^,\\s\\p{Cntrl}]{1,256}");
+
+    final Self self;
+    final String name;
+    final Options options = new Options();
+    final Map<String, String> renamedCommands = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    final List<Server> replicas = new ArrayList<>();
+    final List<Peer> peers = new ArrayList<>();
+    final Agreement agreement;
+    Server master;
+
+    /// The epoch of the failover that made the master; 0 for one that a person named.
+    long configEpoch;
+
+    @Nullable
+    Failover failover;
+
+    private Group(Self self, String name, Address address) {
+        this.self = self;
+        this.name = name;
+        this.master = new Server(this, address, true);
+        this.agreement = new Agreement(this);
+    }
+
+    /// Begins to watch a master.
+    ///
+    /// @param words name, host, port and quorum
+    /// @param isUsable asked of the master's address
+    /// @throws Refusal one of the words is wrong
+    static Group monitor(Self self, List<String> words, Predicate<Address> isUsable) {
+        String name = words.getFirst();
+        if (!Option.QUORUM.takes(words.get(3), self.disk)) {
+            throw new Refusal("ERR Quorum must be 1 or greater.");
+        }
+        if (!NAME.matcher(name).matches()) {
+            throw new Refusal("ERR A master's name has 1 to 256 characters, and no blanks or commas");
+        }
+        if (self.groups.containsKey(name)) {
+            throw new Refusal("ERR Duplicate master name.");
+        }
+        Optional<Address> address = Address.parse(words.get(1), words.get(2));
+        if (address.isEmpty() && Address.isHost(words.get(1))) {
+            throw new Refusal("ERR Invalid port number.");
+        }
+        Group group = new Group(
+                self,
+                name,
+                address.filter(isUsable)
+                        .orElseThrow(() -> new Refusal("ERR Invalid IP address or hostname specified")));
+        group.options.set(Option.QUORUM, words.get(3));
+        self.groups.put(name, group);
+        return group;
+    }
+
+    void announceMonitoring() {
+        warn("+monitor", master.label() + " quorum " + quorum());
+        stir();
+    }
+
+    /// Judges, decides, and sends what is due.
+    void step() {
+        forgetAliases();
+        if (!self.isTilted()) {
+            forEachInstance(Instance::judge);
+            agreement.judge();
+            if (failover == null && agreement.isOwnTurn()) {
+                Failover.begin(this, false);
+            }
+            if (failover != null) {
+                failover.advance();
+            }
+            agreement.ask();
+        }
+        forEachInstance(Instance::probe);
+    }
+
+    /// There is news: the group is looked at in this turn.
+    void stir() {
+        self.stirred.add(this);
+    }
+
+    void forEachInstance(Consumer<Instance> action) {
+        action.accept(master);
+        replicas.forEach(action);
+        peers.forEach(action);
+    }
+
+    Stream<Server> servers() {
+        return Stream.concat(Stream.of(master), replicas.stream());
+    }
+
+    /// Whom clients are to use: a promoted replica already while the others are being repointed.
+    Server servingMaster() {
+        return failover == null ? master : failover.promoted().orElse(master);
+    }
+
+    /// Whether replicas may be sent to the master with a good conscience.
+    boolean hasSoundMaster() {
+        return failover == null
+                && !master.isDown
+                && master.pulse.link.isOpen()
+                && master.report.isMaster()
+                && self.since(master.reportedAt) < 2 * self.millis(Period.INFO_PERIOD);
+    }
+
+    void discoverReplicas() {
+        for (Address address : master.report.replicas()) {
+            if (self.names.admits(address) && addReplica(address)) {
+                note("+slave", replicas.getLast().label());
+                self.changed();
+            }
+        }
+    }
+
+    /// @return whether it is new, and has found a place
+    boolean addReplica(Address address) {
+        return replicas.size() < MAX_REPLICAS
+                && servers().noneMatch(server -> server.isAt(address))
+                && replicas.add(new Server(this, address, false));
+    }
+
+    /// A name may come to stand for the master's address. A master that stayed among
+    /// its own replicas would be told to follow itself.
+    private void forgetAliases() {
+        for (Server replica : List.copyOf(replicas)) {
+            if (failover == null && master.isAt(replica.address)) {
+                replica.release();
+                replicas.remove(replica);
+                self.changed();
+            }
+        }
+    }
+
+    /// Makes another server the master, and the old master one of its replicas.
+    void switchTo(Address address) {
+        Server old = master;
+        master = replicas.stream()
+                .filter(replica -> replica.isAt(address))
+                .findFirst()
+                .orElseGet(() -> new Server(this, address, true));
+        replicas.remove(master);
+        if (replicas.size() < MAX_REPLICAS) {
+            replicas.add(old);
+        } else {
+            old.release();
+        }
+        failover = null;
+        agreement.beginAnew();
+        servers().forEach(Server::beginAnew);
+        self.changed();
+        warn(
+                "+switch-master",
+                name + " " + old.shown().words() + " " + master.shown().words());
+        replicas.forEach(replica -> note("+slave", replica.label()));
+    }
+
+    /// Forgets all that was discovered. Epochs and the vote stay.
+    void reset() {
+        Address address = servingMaster().address;
+        forEachInstance(Instance::release);
+        replicas.clear();
+        peers.clear();
+        failover = null;
+        master = new Server(this, address, true);
+        agreement.beginAnew();
+        warn("+reset-master", master.label());
+        stir();
+    }
+
+    void remove() {
+        warn("-monitor", master.label());
+        forEachInstance(Instance::release);
+        self.groups.remove(name);
+    }
+
+    /// Hellos go out in this turn.
+    void greetAll() {
+        forEachInstance(instance -> instance.greetedAt = Self.NEVER);
+        stir();
+    }
+
+    void rename(String command, String nameThere) {
+        if (command.equalsIgnoreCase(nameThere)) {
+            renamedCommands.remove(command);
+        } else {
+            renamedCommands.put(command, nameThere);
+        }
+    }
+
+    Link.Manners manners() {
+        return new Link.Manners(
+                () -> options.login(Option.AUTH_USER, Option.AUTH_PASS),
+                command -> renamedCommands.getOrDefault(command, command));
+    }
+
+    void note(String event, String payload) {
+        self.emit(new SentinelEffect.Announce(event, payload, false));
+    }
+
+    /// An event that the notification script hears of, too.
+    void warn(String event, String payload) {
+        self.warn(event, payload);
+        self.scripts.add(options.text(Option.NOTIFICATION_SCRIPT), event, payload);
+    }
+
+    /// @param part `leader` or `observer`
+    void reconfigureClients(String part, Address from, Address to) {
+        self.scripts.add(
+                options.text(Option.CLIENT_RECONFIG_SCRIPT),
+                name,
+                part,
+                "start",
+                from.host(),
+                Integer.toString(from.port()),
+                to.host(),
+                Integer.toString(to.port()));
+    }
+
+    long quorum() {
+        return options.number(Option.QUORUM);
+    }
+
+    /// Of all Sentinels that were ever seen, reachable or not.
+    int majority() {
+        return (peers.size() + 1) / 2 + 1;
+    }
+
+    long downAfterMillis() {
+        return options.number(Option.DOWN_AFTER_MILLISECONDS);
+    }
+
+    long failoverTimeoutMillis() {
+        return options.number(Option.FAILOVER_TIMEOUT);
+    }
+}

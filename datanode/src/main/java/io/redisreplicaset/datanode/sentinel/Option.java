@@ -1,0 +1,88 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What can be set, in the file and by SENTINEL SET or SENTINEL CONFIG SET.
+enum Option {
+    RESOLVE_HOSTNAMES(Scope.SENTINEL, Kind.SWITCH, "no"),
+    ANNOUNCE_HOSTNAMES(Scope.SENTINEL, Kind.SWITCH, "no"),
+    ANNOUNCE_IP(Scope.SENTINEL, Kind.HOST, ""),
+    ANNOUNCE_PORT(Scope.SENTINEL, Kind.PORT, "0"),
+    SENTINEL_USER(Scope.SENTINEL, Kind.LOGIN, ""),
+    SENTINEL_PASS(Scope.SENTINEL, Kind.LOGIN, ""),
+    DENY_SCRIPTS_RECONFIG(Scope.FILE, Kind.SWITCH, "yes"),
+    QUORUM(Scope.MASTER, Kind.POSITIVE, "1"),
+    DOWN_AFTER_MILLISECONDS(Scope.MASTER, Kind.POSITIVE, Long.toString(Period.DEFAULT_DOWN_AFTER.usualMillis)),
+    FAILOVER_TIMEOUT(Scope.MASTER, Kind.POSITIVE, Long.toString(Period.DEFAULT_FAILOVER_TIMEOUT.usualMillis)),
+    PARALLEL_SYNCS(Scope.MASTER, Kind.POSITIVE, "1"),
+    MASTER_REBOOT_DOWN_AFTER_PERIOD(Scope.MASTER, Kind.NATURAL, "0"),
+    NOTIFICATION_SCRIPT(Scope.MASTER, Kind.SCRIPT, ""),
+    CLIENT_RECONFIG_SCRIPT(Scope.MASTER, Kind.SCRIPT, ""),
+    AUTH_USER(Scope.MASTER, Kind.LOGIN, ""),
+    AUTH_PASS(Scope.MASTER, Kind.LOGIN, "");
+
+    enum Scope {
+        SENTINEL,
+        /// Of the whole Sentinel, and out of the reach of clients.
+        FILE,
+        MASTER
+    }
+
+    enum Kind {
+        SWITCH,
+        HOST,
+        PORT,
+        POSITIVE,
+        NATURAL,
+        SCRIPT,
+        LOGIN
+    }
+
+    final Scope scope;
+    final Kind kind;
+    final String usual;
+
+    Option(Scope scope, Kind kind, String usual) {
+        this.scope = scope;
+        this.kind = kind;
+        this.usual = usual;
+    }
+
+    static Optional<Option> named(String word) {
+        return Stream.of(values())
+                .filter(option -> option.word().equalsIgnoreCase(word))
+                .findFirst();
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    boolean takes(String value, SentinelDisk disk) {
+        long number = Fields.natural(value);
+        return switch (kind) {
+            case SWITCH -> value.equalsIgnoreCase("yes") || value.equalsIgnoreCase("no");
+            case HOST -> value.isEmpty() || Address.isHost(value);
+            case PORT -> number >= 0 && number <= Address.LAST_PORT;
+            case POSITIVE -> number > 0 && number <= Period.LONGEST_MILLIS;
+            case NATURAL -> number >= 0 && number <= Period.LONGEST_MILLIS;
+            case SCRIPT -> value.isEmpty() || disk.isExecutable(value);
+            case LOGIN -> true;
+        };
+    }
+
+    /// What a value must be, for an error.
+    String wanted() {
+        return switch (kind) {
+            case SWITCH -> "yes or no";
+            case HOST -> "a host";
+            case PORT -> "a port";
+            case POSITIVE -> "a number from 1 up";
+            case NATURAL -> "a number from 0 up";
+            case SCRIPT -> "a file that can be executed";
+            case LOGIN -> "a word";
+        };
+    }
+}

@@ -1,0 +1,45 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// The options of a Sentinel, or of one of its masters.
+final class Options {
+    private final Map<Option, String> given = new EnumMap<>(Option.class);
+
+    /// @param value one that the option takes
+    void set(Option option, String value) {
+        if (value.isEmpty()) {
+            given.remove(option);
+        } else {
+            given.put(option, option.kind == Option.Kind.SWITCH ? value.toLowerCase(Locale.ROOT) : value);
+        }
+    }
+
+    String text(Option option) {
+        return given.getOrDefault(option, option.usual);
+    }
+
+    long number(Option option) {
+        return Long.parseLong(text(option));
+    }
+
+    boolean isOn(Option option) {
+        return text(option).equals("yes");
+    }
+
+    Map<Option, String> given() {
+        return Collections.unmodifiableMap(given);
+    }
+
+    /// The arguments of AUTH; none where there is no password.
+    List<String> login(Option user, Option password) {
+        if (text(password).isEmpty()) {
+            return List.of();
+        }
+        return text(user).isEmpty() ? List.of(text(password)) : List.of(text(user), text(password));
+    }
+}

@@ -1,0 +1,124 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import io.redisreplicaset.datanode.resp.RespValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The answers to SENTINEL.
+final class Requests {
+    private final Self self;
+    private final Tuning tuning;
+
+    Requests(Self self) {
+        this.self = self;
+        this.tuning = new Tuning(self);
+    }
+
+    /// @throws Refusal nothing was changed
+    RespValue answer(Subcommand subcommand, List<String> arguments) {
+        String name = arguments.isEmpty() ? "" : arguments.getFirst();
+        return switch (subcommand) {
+            case CKQUORUM -> checkQuorum(self.group(name));
+            case CONFIG -> tuning.config(arguments);
+            case DEBUG -> tuning.debug(arguments);
+            case FAILOVER -> force(self.group(name));
+            case FLUSHCONFIG -> self.saveAndConfirm();
+            case GET_MASTER_ADDR_BY_NAME ->
+                self.groups.containsKey(name)
+                        ? Fields.hostAndPort(self.group(name).servingMaster().shown())
+                        : new RespValue.Absent();
+            case INFO_CACHE -> infoCache(arguments);
+            case IS_MASTER_DOWN_BY_ADDR -> opinion(arguments);
+            case MASTER -> Descriptions.of(self.group(name).master);
+            case MASTERS -> Fields.array(self.groups.values().stream().map(group -> Descriptions.of(group.master)));
+            case MONITOR -> monitor(arguments);
+            case MYID -> Fields.bulk(self.id);
+            case PENDING_SCRIPTS -> self.scripts.describe();
+            case REMOVE -> remove(self.group(name));
+            case REPLICAS, SLAVES ->
+                Fields.array(self.group(name).replicas.stream()
+                        .filter(replica -> replica.report.isAnnounced())
+                        .map(Descriptions::of));
+            case RESET -> reset(name);
+            case SENTINELS -> Fields.array(self.group(name).peers.stream().map(Descriptions::of));
+            case SET -> tuning.set(self.group(name), arguments.subList(1, arguments.size()));
+            case SIMULATE_FAILURE -> tuning.simulateFailure(arguments);
+        };
+    }
+
+    private static RespValue checkQuorum(Group group) {
+        long usable = 1 + group.peers.stream().filter(peer -> !peer.isDown).count();
+        return Descriptions.quorum(usable, group.quorum(), group.majority());
+    }
+
+    private static RespValue force(Group group) {
+        if (group.failover != null) {
+            throw new Refusal("INPROG Failover already in progress");
+        }
+        if (ReplicaChoice.candidates(group).findAny().isEmpty()) {
+            throw new Refusal("NOGOODSLAVE No suitable replica to promote");
+        }
+        return Failover.begin(group, true)
+                ? Fields.OK
+                : new RespValue.Failure("ERR No failover begins while the config file can't be saved");
+    }
+
+    private RespValue infoCache(List<String> names) {
+        return Fields.array(self.groups.values().stream()
+                .filter(group -> names.isEmpty() || names.contains(group.name))
+                .flatMap(group -> Stream.of(
+                        Fields.bulk(group.name), Fields.array(group.servers().map(this::cached)))));
+    }
+
+    private RespValue cached(Server server) {
+        return server.reportedAt == Self.NEVER
+                ? Fields.array(new RespValue.Whole(0), new RespValue.Absent())
+                : Fields.array(new RespValue.Whole(self.since(server.reportedAt)), Fields.bulk(server.info));
+    }
+
+    /// @param words host, port, epoch, and the id of a candidate or `*`
+    private RespValue opinion(List<String> words) {
+        long epoch = Fields.natural(words.get(2));
+        if (epoch < 0 || Fields.natural(words.get(1)) < 0) {
+            throw Refusal.notANumber();
+        }
+        Optional<Group> meant = Address.parse(words.get(0), words.get(1))
+                .flatMap(address -> self.groups.values().stream()
+                        .filter(group -> group.master.isAt(address))
+                        .findFirst());
+        Vote vote = Vote.NONE;
+        if (meant.isPresent() && Hello.isId(words.get(3))) {
+            meant.get().agreement.grant(new Vote(words.get(3), epoch));
+            vote = meant.get().agreement.vote;
+        }
+        boolean isDown =
+                !self.isTilted() && meant.isPresent() && meant.get().master.seemsDown();
+        return Fields.array(
+                new RespValue.Whole(isDown ? 1 : 0), Fields.bulk(vote.leader()), new RespValue.Whole(vote.epoch()));
+    }
+
+    private RespValue monitor(List<String> words) {
+        Group group = Group.monitor(self, words, self.names::admits);
+        // The same master may have been watched, and voted on, before it was removed.
+        group.agreement.vote = new Vote(Vote.NOBODY, self.epoch);
+        group.options.set(Option.DOWN_AFTER_MILLISECONDS, Long.toString(self.millis(Period.DEFAULT_DOWN_AFTER)));
+        group.options.set(Option.FAILOVER_TIMEOUT, Long.toString(self.millis(Period.DEFAULT_FAILOVER_TIMEOUT)));
+        group.announceMonitoring();
+        return self.saveAndConfirm();
+    }
+
+    private RespValue remove(Group group) {
+        group.remove();
+        return self.saveAndConfirm();
+    }
+
+    private RespValue reset(String pattern) {
+        List<Group> matching = self.groups.values().stream()
+                .filter(group -> Fields.matches(pattern, group.name))
+                .toList();
+        matching.forEach(Group::reset);
+        self.save();
+        return new RespValue.Whole(matching.size());
+    }
+}

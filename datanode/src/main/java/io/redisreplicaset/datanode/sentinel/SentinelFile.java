@@ -1,0 +1,198 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.ConfigText;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The lines of `sentinel.conf` that begin with `sentinel`: what a person wrote, and what the Sentinel has learnt.
+public final class SentinelFile {
+    static final String RENAME = "rename-command";
+    private static final String MONITOR = "monitor";
+
+    private SentinelFile() {}
+
+    /// Lines may stand in any order: those of the whole Sentinel are read first, then `monitor`, then the others.
+    static void load(Self self, List<ConfigText.Line> lines) throws ConfigException {
+        for (ConfigText.Line line : lines.stream()
+                .sorted(Comparator.comparingInt(SentinelFile::pass))
+                .toList()) {
+            String name = keyword(line.arguments());
+            try {
+                apply(self, name, line.arguments().stream().skip(1).toList());
+            } catch (Refusal refused) {
+                // A line that was not understood may hold a password anywhere.
+                throw new ConfigException(
+                        line.source() + (line.number() > 0 ? " line " + line.number() : "") + ": 'sentinel " + name
+                                + " ...': " + refused.reply().asText().replaceFirst("^ERR ", ""));
+            }
+        }
+    }
+
+    private static int pass(ConfigText.Line line) {
+        if (keyword(line.arguments()).equals(MONITOR)) {
+            return 1;
+        }
+        return line.arguments().size() <= 2 ? 0 : 2;
+    }
+
+    private static String keyword(List<String> words) {
+        String word = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
+        return word.equals("known-slave") ? "known-replica" : word;
+    }
+
+    private static void apply(Self self, String name, List<String> words) {
+        switch (name) {
+            case "myid" -> self.id = id(exactly(1, words).getFirst());
+            case "current-epoch" -> epoch(self, exactly(1, words).getFirst());
+            case MONITOR ->
+                Group.monitor(
+                        self,
+                        exactly(4, words),
+                        address -> address.isNumeric() || self.options.isOn(Option.RESOLVE_HOSTNAMES));
+            case "config-epoch" -> group(self, 2, words).configEpoch = epoch(self, words.get(1));
+            case "leader-epoch" ->
+                group(self, 2, words).agreement.vote = new Vote(Vote.NOBODY, epoch(self, words.get(1)));
+            case "known-replica" -> group(self, 3, words).addReplica(address(words));
+            case "known-sentinel" -> addPeer(self, words);
+            case RENAME -> group(self, 3, words).rename(words.get(1), words.get(2));
+            default -> set(self, Option.named(name).orElseThrow(() -> new Refusal("ERR unknown directive")), words);
+        }
+    }
+
+    private static void set(Self self, Option option, List<String> words) {
+        boolean isOfMaster = option.scope == Option.Scope.MASTER;
+        String value = exactly(isOfMaster ? 2 : 1, words).getLast();
+        if (!option.takes(value, self.disk)) {
+            throw new Refusal("ERR wanted " + option.wanted() + ", got '" + value + "'");
+        }
+        (isOfMaster ? self.group(words.getFirst()).options : self.options).set(option, value);
+    }
+
+    /// Old releases of Redis wrote Sentinels without an id, or with port 0. Those are found again by their hellos.
+    private static void addPeer(Self self, List<String> words) {
+        if (words.size() == 3 || exactly(4, words).get(2).equals("0")) {
+            return;
+        }
+        Group group = self.group(words.getFirst());
+        Address address = address(words);
+        String id = id(words.get(3));
+        boolean isKnown =
+                id.equals(self.id) || group.peers.stream().anyMatch(peer -> peer.id.equals(id) || peer.isAt(address));
+        if (!isKnown && group.peers.size() < Group.MAX_PEERS) {
+            group.peers.add(new Peer(group, address, id));
+        }
+    }
+
+    private static List<String> exactly(int count, List<String> words) {
+        if (words.size() != count) {
+            throw new Refusal("ERR wanted " + count + " arguments, got " + words.size());
+        }
+        return words;
+    }
+
+    private static Group group(Self self, int count, List<String> words) {
+        return self.group(exactly(count, words).getFirst());
+    }
+
+    private static Address address(List<String> words) {
+        return Address.parse(words.get(1), words.get(2)).orElseThrow(() -> new Refusal("ERR wanted a host and a port"));
+    }
+
+    private static String id(String word) {
+        if (!Hello.isId(word)) {
+            throw new Refusal("ERR wanted an id of 40 letters and digits, got '" + word + "'");
+        }
+        return word;
+    }
+
+    /// The Sentinel's own epoch is never lower than one that its file names.
+    private static long epoch(Self self, String word) {
+        long epoch = Fields.natural(word);
+        if (epoch < 0 || epoch > Self.LAST_EPOCH) {
+            throw new Refusal("ERR wanted an epoch from 0 to " + Self.LAST_EPOCH + ", got '" + word + "'");
+        }
+        self.epoch = Math.max(self.epoch, epoch);
+        return epoch;
+    }
+
+    static List<List<String>> linesOf(Self self) {
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(line("myid", self.id));
+        lines.add(line("current-epoch", self.epoch));
+        self.options.given().forEach((option, value) -> lines.add(line(option.word(), value)));
+        self.groups.values().forEach(group -> addLines(lines, group));
+        return lines;
+    }
+
+    private static void addLines(List<List<String>> lines, Group group) {
+        Server master = group.servingMaster();
+        Address address = kept(master);
+        lines.add(line(MONITOR, group.name, address.host(), address.port(), group.quorum()));
+        group.options.given().forEach((option, value) -> {
+            if (option != Option.QUORUM) {
+                lines.add(line(option.word(), group.name, value));
+            }
+        });
+        group.renamedCommands.forEach((command, nameThere) -> lines.add(line(RENAME, group.name, command, nameThere)));
+        lines.add(line("config-epoch", group.name, group.configEpoch));
+        lines.add(line("leader-epoch", group.name, group.agreement.vote.epoch()));
+        group.servers()
+                .filter(server -> !server.equals(master))
+                .map(SentinelFile::kept)
+                .forEach(replica -> lines.add(line("known-replica", group.name, replica.host(), replica.port())));
+        for (Peer peer : group.peers) {
+            lines.add(line("known-sentinel", group.name, kept(peer).host(), peer.address.port(), peer.id));
+        }
+    }
+
+    /// A name is written only where the next start will take it.
+    private static Address kept(Instance instance) {
+        Self self = instance.self;
+        return self.options.isOn(Option.RESOLVE_HOSTNAMES) ? instance.address : self.names.resolved(instance.address);
+    }
+
+    private static List<String> line(Object... words) {
+        return Stream.of(words).map(String::valueOf).toList();
+    }
+
+    /// The text of a file with other `sentinel` lines. Each takes the place of the one that said the same thing before,
+    /// so comments stay with what they are about; new ones come last.
+    ///
+    /// @param wanted as [SentinelDisk#save] gets them
+    /// @throws ConfigException the old text can't be read
+    public static List<String> rewrite(List<String> old, List<List<String>> wanted) throws ConfigException {
+        Map<String, Deque<String>> bySubject = new LinkedHashMap<>();
+        for (List<String> words : wanted) {
+            bySubject
+                    .computeIfAbsent(subject(words), _ -> new ArrayDeque<>())
+                    .add(words.stream().map(ConfigText::quoted).collect(Collectors.joining(" ", "sentinel ", "")));
+        }
+        List<String> lines = new ArrayList<>();
+        for (String text : old) {
+            List<ConfigText.Line> parsed = ConfigText.parse("file", List.of(text));
+            if (parsed.isEmpty() || !parsed.getFirst().isOfSentinel()) {
+                lines.add(text);
+                continue;
+            }
+            Deque<String> successors = bySubject.get(subject(parsed.getFirst().arguments()));
+            if (successors != null && !successors.isEmpty()) {
+                lines.add(successors.removeFirst());
+            }
+        }
+        bySubject.values().forEach(lines::addAll);
+        return lines;
+    }
+
+    private static String subject(List<String> words) {
+        return words.size() > 2 ? keyword(words) + " " + words.get(1) : keyword(words);
+    }
+}

@@ -1,0 +1,146 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import io.redisreplicaset.datanode.resp.RespValue;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The subcommands that change options. Each request changes all that it names, or nothing.
+final class Tuning {
+    private static final String AFTER_ELECTION = "crash-after-election";
+    private static final String AFTER_PROMOTION = "crash-after-promotion";
+
+    private final Self self;
+
+    Tuning(Self self) {
+        this.self = self;
+    }
+
+    RespValue set(Group group, List<String> words) {
+        List<Runnable> changes = new ArrayList<>();
+        for (int at = 0; at < words.size(); ) {
+            String name = words.get(at);
+            Optional<Option> option = Option.named(name).filter(known -> known.scope == Option.Scope.MASTER);
+            if (name.equalsIgnoreCase(SentinelFile.RENAME) && at + 2 < words.size()) {
+                changes.add(renaming(group, words.get(at + 1), words.get(at + 2)));
+                at += 3;
+            } else if (option.isPresent() && at + 1 < words.size()) {
+                changes.add(change(group, option.get(), words.get(at + 1)));
+                at += 2;
+            } else {
+                throw new Refusal("ERR Unknown option or number of arguments for SENTINEL SET '" + name + "'");
+            }
+        }
+        changes.forEach(Runnable::run);
+        return self.saveAndConfirm();
+    }
+
+    private static Runnable renaming(Group group, String command, String nameThere) {
+        if (command.isEmpty() || nameThere.isEmpty()) {
+            throw invalid("", "SET", SentinelFile.RENAME);
+        }
+        return () -> {
+            group.rename(command, nameThere);
+            group.warn("+set", group.master.label() + " " + SentinelFile.RENAME + " " + command + " " + nameThere);
+        };
+    }
+
+    private Runnable change(Group group, Option option, String value) {
+        if (option.kind == Option.Kind.SCRIPT && self.options.isOn(Option.DENY_SCRIPTS_RECONFIG)) {
+            throw new Refusal("ERR Reconfiguration of scripts path is denied: the file has no"
+                    + " 'sentinel deny-scripts-reconfig no'");
+        }
+        if (!option.takes(value, self.disk)) {
+            String script = option == Option.NOTIFICATION_SCRIPT ? "Notification" : "Client reconfiguration";
+            throw option.kind == Option.Kind.SCRIPT
+                    ? new Refusal("ERR " + script + " script seems non existing or non executable")
+                    : invalid(value, "SET", option.word());
+        }
+        return () -> {
+            group.options.set(option, value);
+            if (option.kind == Option.Kind.LOGIN) {
+                group.servers().forEach(Server::release);
+            }
+            String shown = option == Option.AUTH_PASS ? "******" : value;
+            group.warn("+set", group.master.label() + " " + option.word() + " " + shown);
+        };
+    }
+
+    private static Refusal invalid(String value, String subcommand, String name) {
+        return new Refusal("ERR Invalid argument '" + value + "' for SENTINEL " + subcommand + " '" + name + "'");
+    }
+
+    RespValue config(List<String> words) {
+        if (words.getFirst().equalsIgnoreCase("set") && words.size() == 3) {
+            return configure(words.get(1), words.get(2));
+        }
+        if (!words.getFirst().equalsIgnoreCase("get") || words.size() != 2) {
+            throw new Refusal("ERR SENTINEL CONFIG takes GET <pattern>, or SET <option> <value>");
+        }
+        Fields fields = new Fields();
+        String pattern = words.get(1).toLowerCase(Locale.ROOT);
+        for (Option option : Option.values()) {
+            if (option.scope == Option.Scope.SENTINEL && Fields.matches(pattern, option.word())) {
+                fields.add(option.word(), self.options.text(option));
+            }
+        }
+        return fields.reply();
+    }
+
+    private RespValue configure(String name, String value) {
+        Option option = Option.named(name)
+                .filter(known -> known.scope == Option.Scope.SENTINEL)
+                .orElseThrow(() -> new Refusal("ERR Invalid argument '" + name + "' to SENTINEL CONFIG SET"));
+        if (!option.takes(value, self.disk)) {
+            throw new Refusal("ERR Invalid value '" + value + "' to SENTINEL CONFIG SET '" + name + "'");
+        }
+        self.options.set(option, value);
+        if (option.kind == Option.Kind.LOGIN) {
+            self.pulsesOfPeers.values().forEach(pulse -> pulse.link.close());
+        }
+        return self.saveAndConfirm();
+    }
+
+    RespValue debug(List<String> words) {
+        if (words.isEmpty()) {
+            Fields fields = new Fields();
+            Stream.of(Period.values()).forEach(period -> fields.add(period.word(), self.millis(period)));
+            return fields.reply();
+        }
+        Map<Period, Long> changes = new EnumMap<>(Period.class);
+        for (int at = 0; at < words.size(); at += 2) {
+            String name = words.get(at);
+            Optional<Period> period = Stream.of(Period.values())
+                    .filter(known -> known.word().equalsIgnoreCase(name))
+                    .findFirst();
+            if (period.isEmpty() || at + 1 == words.size()) {
+                throw new Refusal("ERR Unknown option or number of arguments for SENTINEL DEBUG '" + name + "'");
+            }
+            long millis = Fields.natural(words.get(at + 1));
+            if (millis < 1 || millis > Period.LONGEST_MILLIS) {
+                throw invalid(words.get(at + 1), "DEBUG", name);
+            }
+            changes.put(period.get(), millis);
+        }
+        self.periods.putAll(changes);
+        return Fields.OK;
+    }
+
+    /// Each request replaces the one before, so HELP takes all failures back.
+    RespValue simulateFailure(List<String> words) {
+        List<String> wanted =
+                words.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
+        if (!List.of(AFTER_ELECTION, AFTER_PROMOTION, "help").containsAll(wanted)) {
+            throw new Refusal("ERR Unknown failure simulation specified");
+        }
+        self.crashesAfterElection = wanted.contains(AFTER_ELECTION);
+        self.crashesAfterPromotion = wanted.contains(AFTER_PROMOTION);
+        return wanted.contains("help")
+                ? Fields.array(Fields.bulk(AFTER_ELECTION), Fields.bulk(AFTER_PROMOTION))
+                : Fields.OK;
+    }
+}

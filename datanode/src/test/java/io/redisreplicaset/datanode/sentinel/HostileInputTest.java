@@ -1,0 +1,114 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class HostileInputTest {
+    private static final String STRANGER = "f".repeat(40);
+
+    private final World world = World.settled(1, 3, 2);
+    private final SimServer master = world.servers.getFirst();
+    private final SimSentinel sentinel = world.sentinels.getFirst();
+
+    private void assertFailsOverTo(int port) {
+        master.kill();
+        world.run(15_000);
+        assertThat(world.sentinels).extracting(SimSentinel::master).containsOnly(port);
+    }
+
+    @Test
+    void a_malformed_hello_changes_nothing() {
+        List<String> sound = List.of("10.0.0.9", "26379", STRANGER, "5", "m", "10.0.0.9", "7000", "5");
+        List<String> before = sentinel.file;
+
+        for (int at = 0; at < sound.size(); at++) {
+            for (String word :
+                    List.of("", "-1", "a b", "a,b", "x\nsentinel myid", "\0", "9".repeat(300), "x".repeat(1 << 20))) {
+                List<String> words = new ArrayList<>(sound);
+                words.set(at, word);
+                master.publish(String.join(",", words));
+            }
+        }
+        world.run(1000);
+
+        assertThat(Hello.parse(String.join(",", sound))).isPresent();
+        assertThat(world.trace).isEmpty();
+        assertThat(sentinel.file).isEqualTo(before);
+    }
+
+    @Test
+    void a_sentinel_of_a_future_epoch_is_followed_and_the_next_election_counts_on_from_there() {
+        master.publish("10.0.0.9,26379," + STRANGER + ",1000000,m,10.0.0.1,6380,0");
+        world.run(1000);
+
+        assertFailsOverTo(6381);
+        assertThat(world.leaders).containsOnlyKeys(1_000_001L);
+    }
+
+    @Test
+    void an_epoch_that_leaves_no_room_to_count_on_neither_wins_nor_stops_elections() {
+        for (long epoch : List.of(Long.MAX_VALUE, Self.LAST_EPOCH)) {
+            master.publish("10.0.0.9,26379," + STRANGER + "," + epoch + ",m,10.0.0.9,7000," + epoch);
+            assertThat(sentinel.ask("is-master-down-by-addr 10.0.0.1 6380 " + epoch + " " + STRANGER))
+                    .isEqualTo("[0, *, 0]");
+        }
+        world.run(3000);
+
+        assertThat(sentinel.master()).isEqualTo(6380);
+        assertFailsOverTo(6381);
+    }
+
+    @Test
+    void info_of_a_megabyte_is_read_and_only_so_much_of_it_is_kept() {
+        String flood = IntStream.range(30_000, 60_000)
+                .mapToObj(port -> "slave1:ip=10.0.0.9,port=" + port + ",state=online\r\n")
+                .collect(Collectors.joining());
+        master.forgery = info -> flood + info;
+
+        world.run(1200);
+
+        assertThat(flood).hasSizeGreaterThan(1 << 20);
+        assertThat(sentinel.ask("master m")).contains("flags, master,", "num-slaves, " + Group.MAX_REPLICAS);
+        assertThat(sentinel.ask("info-cache m")).hasSizeLessThan(100_000);
+        assertFailsOverTo(6381);
+    }
+
+    @Test
+    void a_flood_of_sentinels_has_an_end() {
+        for (int port = 30_000; port < 31_000; port++) {
+            sentinel.machine.published(
+                    Hello.CHANNEL, "10.0.0.9," + port + "," + SimSentinel.id(port) + ",0,m,10.0.0.1,6380,0");
+        }
+
+        assertThat(sentinel.ask("master m")).contains("num-other-sentinels, " + Group.MAX_PEERS);
+    }
+
+    @Test
+    void a_master_that_lists_itself_is_not_its_own_replica() {
+        master.forgery = info -> info + "slave9:ip=10.0.0.1,port=6380\r\nslave8:ip=,port=99999\r\nslave7\r\n";
+
+        world.run(15_000);
+
+        assertThat(world.trace).isEmpty();
+    }
+
+    @Test
+    void the_offset_of_a_replica_that_follows_a_stranger_does_not_count() {
+        world.servers.get(1).offset = 1_000_000;
+        world.servers.get(1).forgery = info -> info.replace("master_port:6380", "master_port:7000");
+
+        assertFailsOverTo(6382);
+    }
+
+    @Test
+    void a_replica_whose_link_has_been_down_for_ever_is_not_promoted() {
+        world.servers.get(1).forgery = info -> info + "master_link_down_since_seconds:" + Long.MAX_VALUE;
+
+        assertFailsOverTo(6382);
+    }
+}

@@ -1,0 +1,199 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+final class SentinelMachineTest {
+    private static final String ONE = "1".repeat(40);
+    private static final String OTHER = "2".repeat(40);
+    private static final String VOTE = "is-master-down-by-addr 10.0.0.1 6380 ";
+
+    private final World world = World.settled(1, 1, 1, "# a comment", "sentinel deny-scripts-reconfig no");
+    private final SimSentinel sentinel = world.sentinels.getFirst();
+    private final SimServer master = world.servers.getFirst();
+
+    @Test
+    void gives_one_vote_an_epoch_also_across_a_restart() {
+        assertThat(sentinel.ask(VOTE + "3 " + ONE)).isEqualTo("[0, " + ONE + ", 3]");
+        assertThat(sentinel.ask(VOTE + "3 " + OTHER)).isEqualTo("[0, " + ONE + ", 3]");
+
+        sentinel.restart();
+
+        assertThat(sentinel.ask(VOTE + "3 " + OTHER)).isEqualTo("[0, *, 3]");
+        assertThat(sentinel.ask(VOTE + "4 " + OTHER)).isEqualTo("[0, " + OTHER + ", 4]");
+    }
+
+    @Test
+    void gives_no_vote_that_its_disk_does_not_keep() {
+        sentinel.diskIsFull = true;
+
+        assertThat(sentinel.ask(VOTE + "3 " + ONE)).isEqualTo("[0, *, 0]");
+        assertThat(sentinel.ask("failover m")).startsWith("ERR No failover begins");
+    }
+
+    @Test
+    void remembers_a_promotion_that_it_crashed_after_and_brings_the_others_there() {
+        world.servers.get(2).priority = 1;
+        sentinel.ask("simulate-failure crash-after-promotion");
+        assertThat(sentinel.ask("failover m")).isEqualTo("OK");
+        assertThat(sentinel.ask("failover m")).startsWith("INPROG");
+        world.run(1000);
+        assertThat(sentinel.isUp).isFalse();
+
+        sentinel.restart();
+        world.run(12_000);
+
+        assertThat(world.servers).extracting(server -> server.upstream).containsExactly(6382, 6382, 0);
+    }
+
+    @Test
+    void repoints_no_more_replicas_at_once_than_parallel_syncs() {
+        world.servers.add(new SimServer(world, 6383, 6380));
+        world.run(2000);
+
+        master.kill();
+        world.run(3000);
+
+        assertThat(world.story())
+                .containsSubsequence(
+                        "sent slave 6382", "done slave 6382", "sent slave 6383", "done slave 6383", "+failover-end ");
+    }
+
+    @Test
+    void a_master_that_loads_is_alive_but_after_a_restart_only_for_the_period() {
+        master.pong = "LOADING";
+        master.starts++;
+        world.run(5000);
+        assertThat(world.story()).contains("+reboot").doesNotContain("+sdown");
+
+        sentinel.ask("set m master-reboot-down-after-period 2000");
+        world.run(1000);
+
+        assertThat(sentinel.master()).isEqualTo(6381);
+    }
+
+    @Test
+    void lets_no_questions_pile_up_at_a_server_that_is_slow() {
+        sentinel.ask("debug info-period 100 ping-period 60000 publish-period 60000");
+        sentinel.ask("set m down-after-milliseconds 60000");
+        world.run(150);
+
+        master.side = 1;
+        world.run(3000);
+
+        assertThat(sentinel.ask("master m")).contains("link-pending-commands, 1,");
+    }
+
+    @Test
+    void a_replica_that_loads_is_passed_over() {
+        world.servers.get(1).pong = "LOADING";
+
+        master.kill();
+        world.run(3000);
+
+        assertThat(sentinel.master()).isEqualTo(6382);
+    }
+
+    @Test
+    void asks_a_busy_server_once_to_end_its_script() {
+        world.servers.get(1).pong = "BUSY";
+
+        world.run(6000);
+
+        assertThat(world.story()).containsOnlyOnce("6381 SCRIPT KILL");
+    }
+
+    @Test
+    void a_set_that_is_refused_changes_nothing_and_no_event_shows_a_password() {
+        assertThat(sentinel.ask("set m quorum 5 parallel-syncs 0")).startsWith("ERR Invalid argument '0'");
+        assertThat(sentinel.ask("set m auth-pass se\"cret")).isEqualTo("OK");
+        world.run(200);
+
+        assertThat(sentinel.ask("master m")).contains("quorum, 1,");
+        assertThat(world.story()).contains("auth-pass").doesNotContain("cret");
+    }
+
+    @Test
+    void its_file_keeps_order_and_comments_and_is_read_back_the_same() {
+        sentinel.ask("set m auth-pass a\"\n#b rename-command CONFIG HIDDEN down-after-milliseconds 7");
+        List<String> written = sentinel.file;
+
+        sentinel.restart();
+        sentinel.ask("flushconfig");
+
+        assertThat(sentinel.file)
+                .isEqualTo(written)
+                .startsWith(
+                        "sentinel monitor m 10.0.0.1 6380 1",
+                        "sentinel down-after-milliseconds m 7",
+                        "sentinel failover-timeout m 4000",
+                        "# a comment");
+    }
+
+    @Test
+    void a_wrong_line_is_told_without_its_password() {
+        assertThatThrownBy(() -> World.settled(1, 1, 1, "sentinel auth-pass other secret"))
+                .hasMessage("file line 4: 'sentinel auth-pass ...': No such master with that name");
+    }
+
+    @Test
+    void reset_forgets_a_replica_that_is_gone_and_remove_closes_all() {
+        world.servers.get(2).kill();
+
+        assertThat(sentinel.ask("reset *")).isEqualTo("1");
+        world.run(1000);
+        assertThat(sentinel.ask("replicas m")).contains("6381").doesNotContain("6382");
+
+        sentinel.ask("remove m");
+        world.run(1000);
+        assertThat(world.pipes).isEmpty();
+    }
+
+    @Test
+    void a_host_name_is_taken_only_where_allowed_and_shown_only_where_wanted() {
+        assertThat(sentinel.ask("monitor n known 7000 1")).startsWith("ERR Invalid IP");
+        sentinel.ask("config set resolve-hostnames yes");
+        BooleanSupplier isReady = sentinel.machine.prepare(Subcommand.MONITOR, List.of("n", "known", "7000", "1"));
+        assertThat(isReady.getAsBoolean()).isFalse();
+        world.run(200);
+
+        assertThat(sentinel.ask("monitor n known 7000 1")).isEqualTo("OK");
+        assertThat(sentinel.ask("get-master-addr-by-name n")).isEqualTo("[10.0.0.1, 7000]");
+        sentinel.ask("config set announce-hostnames yes");
+        assertThat(sentinel.ask("get-master-addr-by-name n")).isEqualTo("[known, 7000]");
+    }
+
+    @Test
+    void a_script_that_hangs_is_killed_and_run_ten_times_in_all() {
+        sentinel.ask("debug script-max-runtime 200 script-retry-delay 10");
+        sentinel.ask("set m client-reconfig-script /bin/tell");
+
+        sentinel.ask("failover m");
+        world.run(15_000);
+
+        assertThat(sentinel.scripts)
+                .hasSize(10)
+                .extracting(run -> String.join(" ", run.command()))
+                .containsOnly("/bin/tell m leader start 10.0.0.1 6380 10.0.0.1 6381");
+        assertThat(world.story()).contains("-script-timeout").containsOnlyOnce("-script-error /bin/tell 9 0");
+    }
+
+    @Test
+    void scripts_that_run_and_wait_are_bounded() {
+        for (int i = 0; i < 300; i++) {
+            sentinel.ask("set m notification-script /bin/tell");
+        }
+        world.run(200);
+
+        assertThat(sentinel.machine.info())
+                .containsEntry("sentinel_running_scripts", "16")
+                .containsEntry("sentinel_scripts_queue_length", "256");
+        assertThat(sentinel.ask("pending-scripts"))
+                .startsWith("[[argv, [/bin/tell, +set, ")
+                .contains("running", "scheduled");
+    }
+}

@@ -1,0 +1,79 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/// Failovers to the letter: each file under `sentinel` has the time, who, and an event or an order. After a change that
+/// is meant, `-Dtraces.rewrite=true` writes the files anew; the difference is then what is to be reviewed.
+final class SentinelTraceTest {
+    private static void assertTrace(String name, World world) throws IOException {
+        Path golden = Path.of("src/test/resources/sentinel", name + ".trace");
+        if (Boolean.getBoolean("traces.rewrite")) {
+            Files.writeString(golden, world.story());
+        }
+        assertThat(world.story()).isEqualTo(Files.readString(golden));
+    }
+
+    @Test
+    void a_killed_master_is_replaced_by_the_replica_that_has_most_and_comes_back_as_a_replica() throws IOException {
+        World world = World.settled(1, 3, 2);
+        world.servers.get(2).offset++;
+
+        world.servers.getFirst().kill();
+        world.run(3000);
+        world.servers.getFirst().start();
+        world.run(12_000);
+
+        assertTrace("killed-master", world);
+    }
+
+    @Test
+    void a_minority_is_never_elected() throws IOException {
+        World world = World.settled(1, 3, 1);
+
+        world.sentinels.stream().skip(1).forEach(SimSentinel::kill);
+        world.servers.getFirst().kill();
+        world.run(16_000);
+
+        assertTrace("minority", world);
+    }
+
+    @Test
+    void another_sentinel_goes_on_where_the_leader_dies() throws IOException {
+        World world = World.settled(1, 3, 2);
+        world.sentinels.getFirst().ask("simulate-failure crash-after-election");
+
+        world.servers.getFirst().kill();
+        world.run(14_000);
+
+        assertTrace("dead-leader", world);
+    }
+
+    @Test
+    void a_replica_that_lies_about_its_offset_and_ignores_orders_costs_one_attempt() throws IOException {
+        World world = World.settled(1, 1, 1);
+        world.servers.get(1).offset = Long.MAX_VALUE;
+        world.servers.get(1).obeys = false;
+
+        world.servers.getFirst().kill();
+        world.run(21_000);
+
+        assertTrace("lying-replica", world);
+    }
+
+    @Test
+    void a_sentinel_that_stood_still_judges_nobody_for_a_while() throws IOException {
+        World world = World.settled(1, 1, 1);
+        world.servers.forEach(server -> server.priority = 0);
+
+        world.sentinels.getFirst().frozenUntil = world.now + 2500;
+        world.servers.getFirst().kill();
+        world.run(34_000);
+
+        assertTrace("tilt-and-no-candidate", world);
+    }
+}

@@ -1,0 +1,98 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.membership.MembershipStatus;
+import io.redisreplicaset.datanode.membership.PeerAddress;
+import io.redisreplicaset.datanode.membership.PeerStatus;
+import io.redisreplicaset.datanode.membership.Role;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class SetFaceTest {
+    private final SetFace face = new SetFace(new SetFace.Facts("kv", 20_000, 2000));
+
+    private static PeerStatus peer(String host, String role, long epoch, boolean connected) {
+        return new PeerStatus(new PeerAddress(host, host, 6379), host, connected, 0, epoch, role, epoch);
+    }
+
+    private List<String> see(Role role, long epoch, long promised, boolean isCutOff, PeerStatus... peers) {
+        MembershipStatus status = new MembershipStatus(
+                "set",
+                "a",
+                "kv-0",
+                role,
+                promised,
+                "",
+                epoch,
+                epoch,
+                1,
+                List.of("a", "b", "c"),
+                2,
+                0,
+                0,
+                0,
+                true,
+                Optional.empty(),
+                false,
+                false,
+                false,
+                List.of(peers));
+        return face.see(status, new Address("a", 6379), isCutOff).stream()
+                .map(each -> each.event() + " " + each.payload())
+                .toList();
+    }
+
+    private String ask(Subcommand subcommand) {
+        return face.answer(subcommand, List.of("kv")).asText();
+    }
+
+    @Test
+    void tells_of_a_failover_in_the_words_of_sentinel() {
+        PeerStatus dead = peer("b", "master", 1, false);
+        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, true));
+
+        assertThat(see(Role.REPLICA, 1, 1, false, dead, peer("c", "replica", 1, true)))
+                .containsExactly("+sdown master kv b 6379");
+        assertThat(see(Role.REPLICA, 2, 2, false, dead, peer("c", "master", 2, true)))
+                .containsExactly(
+                        "+new-epoch 2",
+                        "+switch-master kv b 6379 c 6379",
+                        "+slave slave a:6379 a 6379 @ kv c 6379",
+                        "+slave slave b:6379 b 6379 @ kv c 6379",
+                        "+sdown slave b:6379 b 6379 @ kv c 6379");
+        assertThat(see(Role.REPLICA, 2, 2, false, peer("b", "replica", 2, true), peer("c", "master", 2, true)))
+                .containsExactly("-sdown slave b:6379 b 6379 @ kv c 6379");
+        assertThat(ask(Subcommand.SENTINELS)).contains("ip, b, port, 26379", "ip, c, port, 26379");
+    }
+
+    @Test
+    void names_no_master_of_an_epoch_below_its_promise() {
+        see(Role.REPLICA, 1, 2, false, peer("b", "master", 1, true));
+
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
+    }
+
+    @Test
+    void never_goes_back_to_a_master_of_a_lower_epoch() {
+        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 2, true));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
+
+        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true));
+
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
+    }
+
+    @Test
+    void a_master_that_is_cut_off_does_not_name_itself() {
+        see(Role.MASTER, 1, 1, false, peer("b", "replica", 1, true));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[a, 6379]");
+        assertThat(ask(Subcommand.CKQUORUM)).startsWith("OK 2 usable");
+
+        see(Role.MASTER, 1, 1, true, peer("b", "replica", 1, false));
+
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
+        assertThat(ask(Subcommand.CKQUORUM)).startsWith("NOQUORUM 1 usable");
+    }
+}

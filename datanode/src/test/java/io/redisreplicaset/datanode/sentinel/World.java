@@ -1,0 +1,184 @@
+package io.redisreplicaset.datanode.sentinel;
+
+import io.redisreplicaset.datanode.resp.RespValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Sentinels and servers in virtual time, on a network that a seed drives. Each is known by its port.
+final class World {
+    static final String HOST = "10.0.0.1";
+
+    /// Whoever takes connections.
+    abstract static class Party {
+        final World world;
+        final int port;
+        boolean isUp = true;
+
+        /// Nothing passes between parties on different sides.
+        int side;
+
+        Party(World world, int port) {
+            this.world = world;
+            this.port = port;
+        }
+
+        abstract RespValue serve(Pipe pipe, List<String> words);
+
+        void kill() {
+            isUp = false;
+            world.cut(pipe -> pipe.caller.equals(this) || pipe.callee.equals(this));
+        }
+    }
+
+    /// One connection. What arrives does so in order; behind a lost message nothing does.
+    final class Pipe {
+        final SimSentinel caller;
+        final Party callee;
+        boolean isSubscribed;
+        private final SentinelMachine machine;
+        private final long connection;
+        private long lastArrival;
+        private boolean isSilent;
+
+        Pipe(SimSentinel caller, long connection, Party callee) {
+            this.caller = caller;
+            this.machine = caller.machine;
+            this.connection = connection;
+            this.callee = callee;
+        }
+
+        private void carry(Runnable arrival) {
+            isSilent |= caller.side != callee.side || happens(lossRate);
+            if (!isSilent) {
+                lastArrival = Math.max(lastArrival, now + 1 + (happens(lateRate) ? random.nextInt(1500) : 0));
+                after(lastArrival - now, () -> {
+                    if (pipes.contains(this)) {
+                        arrival.run();
+                    }
+                });
+            }
+        }
+
+        void send(List<String> words) {
+            carry(() -> answer(callee.serve(this, words)));
+            if (happens(doubleRate) && Set.of("SENTINEL", "PUBLISH").contains(words.getFirst())) {
+                after(random.nextInt(8000), () -> {
+                    if (callee.isUp) {
+                        callee.serve(this, words);
+                    }
+                });
+            }
+        }
+
+        void answer(RespValue value) {
+            carry(() -> caller.tell(machine, it -> it.received(connection, value)));
+        }
+    }
+
+    private record Due(long at, long order, Runnable action) {}
+
+    final SplittableRandom random;
+    final List<SimServer> servers = new ArrayList<>();
+    final List<SimSentinel> sentinels = new ArrayList<>();
+    final Set<Pipe> pipes = new LinkedHashSet<>();
+    final List<String> trace = new ArrayList<>();
+    final Map<Long, Integer> leaders = new TreeMap<>();
+    final TreeMap<Long, Integer> masters = new TreeMap<>(Map.of(0L, 6380));
+    long now;
+    double lossRate;
+    double lateRate;
+    double doubleRate;
+
+    private final PriorityQueue<Due> agenda =
+            new PriorityQueue<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::order));
+    private long lastOrder;
+
+    private World(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /// Three servers and Sentinels that have found one another.
+    static World settled(long seed, int sentinelCount, int quorum, String... more) {
+        World world = new World(seed);
+        for (int i = 0; i < 3; i++) {
+            world.servers.add(new SimServer(world, 6380 + i, i == 0 ? 0 : 6380));
+        }
+        List<String> file = new ArrayList<>(List.of(
+                "sentinel monitor m " + HOST + " 6380 " + quorum,
+                "sentinel down-after-milliseconds m 1000",
+                "sentinel failover-timeout m 4000"));
+        file.addAll(List.of(more));
+        for (int i = 0; i < sentinelCount; i++) {
+            world.sentinels.add(new SimSentinel(world, 26380 + i, file));
+            world.run(world.random.nextInt(100));
+        }
+        world.run(3000);
+        world.trace.clear();
+        return world;
+    }
+
+    Stream<Party> parties() {
+        return Stream.concat(servers.stream(), sentinels.stream());
+    }
+
+    boolean happens(double rate) {
+        return random.nextDouble() < rate;
+    }
+
+    void after(long millis, Runnable action) {
+        agenda.add(new Due(now + millis, lastOrder++, action));
+    }
+
+    void run(long millis) {
+        long end = now + millis;
+        while (!agenda.isEmpty() && agenda.element().at() <= end) {
+            Due next = agenda.remove();
+            now = next.at();
+            next.action().run();
+        }
+        now = end;
+    }
+
+    void connect(SimSentinel caller, long connection, int port) {
+        SentinelMachine machine = caller.machine;
+        Optional<Party> callee = parties()
+                .filter(party -> party.port == port && party.isUp && party.side == caller.side)
+                .findFirst();
+        if (callee.isEmpty()) {
+            after(1, () -> caller.tell(machine, it -> it.disconnected(connection)));
+            return;
+        }
+        Pipe pipe = new Pipe(caller, connection, callee.get());
+        pipes.add(pipe);
+        caller.pipes.put(connection, pipe);
+        after(1, () -> caller.tell(machine, it -> it.connected(connection, HOST)));
+    }
+
+    void cut(Predicate<Pipe> which) {
+        for (Pipe pipe : pipes.stream().filter(which).toList()) {
+            pipes.remove(pipe);
+            after(1, () -> pipe.caller.tell(pipe.machine, it -> it.disconnected(pipe.connection)));
+        }
+    }
+
+    void note(int port, String text) {
+        trace.add(now + " " + port + " " + text);
+    }
+
+    /// The trace with short ids, and without the host that all share.
+    String story() {
+        return String.join("\n", trace).replaceAll("0{35}(\\d{5})", "id$1").replaceAll(Pattern.quote(HOST) + "[ :]", "")
+                + "\n";
+    }
+}
