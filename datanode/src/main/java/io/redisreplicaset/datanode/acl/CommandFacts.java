@@ -105,6 +105,11 @@ final class CommandFacts {
             admin: latency|histogram latency|history latency|latest latency|reset module|list module|load module|loadex
             admin: module|unload monitor psync replconf replicaof replicaset save shutdown slaveof slowlog|get
             admin: slowlog|len slowlog|reset sync
+            admin: sentinel sentinel|ckquorum sentinel|config sentinel|debug sentinel|failover sentinel|flushconfig
+            admin: sentinel|get-master-addr-by-name sentinel|help sentinel|info-cache sentinel|is-master-down-by-addr
+            admin: sentinel|master sentinel|masters sentinel|monitor sentinel|myid sentinel|pending-scripts
+            admin: sentinel|remove sentinel|replicas sentinel|reset sentinel|sentinels sentinel|set
+            admin: sentinel|simulate-failure sentinel|slaves
             admin fast: lastsave role
             admin connection: client|kill client|list client|no-evict client|pause client|unblock client|unpause
             fast: time

@@ -45,6 +45,7 @@ public final class Client {
     private @Nullable LoginChallenge challenge;
     private ReplyMode replyMode = ReplyMode.ON;
     private @Nullable Transaction transaction;
+    private @Nullable SidePort sidePort;
     private final WatchedKeys watched = new WatchedKeys();
     private final Subscriptions subscriptions = new Subscriptions();
     private @Nullable Tracking tracking;
@@ -86,6 +87,23 @@ public final class Client {
 
     public Connection connection() {
         return connection;
+    }
+
+    public void sidePort(SidePort cameBy) {
+        sidePort = cameBy;
+    }
+
+    /// An application's connection to the data, which ends with the node's role.
+    public boolean isOrdinary() {
+        return kind == Kind.NORMAL && !isControl() && sidePort == null;
+    }
+
+    public CommandTable commandsOr(CommandTable ofNode) {
+        return sidePort == null ? ofNode : sidePort.commands();
+    }
+
+    public PubSub pubSubOr(PubSub ofNode) {
+        return sidePort == null ? ofNode : sidePort.pubSub();
     }
 
     public long createdMillis() {

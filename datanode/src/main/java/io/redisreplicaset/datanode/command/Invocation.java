@@ -81,6 +81,20 @@ public final class Invocation {
         return client;
     }
 
+    /// The commands of the port that the client came by.
+    public CommandTable commands() {
+        return client.commandsOr(node.commands());
+    }
+
+    /// The channels of the port that the client came by.
+    public PubSub pubSub() {
+        return client.pubSubOr(node.pubSub());
+    }
+
+    public boolean isAtSentinel() {
+        return commands().named("sentinel") != null;
+    }
+
     public CommandSpec spec() {
         return spec;
     }

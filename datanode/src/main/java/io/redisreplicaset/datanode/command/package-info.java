@@ -37,6 +37,7 @@
 /// | [Client], [ClientLine], [ClientRegistry] | one client; the same as a line of CLIENT LIST; all of them by id |
 /// | [Connection], [SilentConnection] | the socket of a client; what stands in for it where there is none |
 /// | [Parking], [RequestRoom] | why requests are not read on for now; the heap that waiting ones take |
+/// | [SidePort] | a port with commands and channels of its own |
 /// | [Transaction] | the commands between MULTI and EXEC |
 /// | [PubSub], [Subscriptions] | all channels and who listens to them; what one client listens to |
 ///

@@ -216,6 +216,9 @@ public final class Directives {
     /// For clients that want the master, whichever node they reach; 0 for none.
     public static final Directive<Long> REPLICASET_MASTER_PORT =
             whole("replicaset-master-port", 0, 0, 65535, Change.START);
+    /// For clients that ask a Sentinel who is master; 0 for none.
+    public static final Directive<Long> REPLICASET_SENTINEL_PORT =
+            whole("replicaset-sentinel-port", 0, 0, 65535, Change.START);
     public static final Directive<Long> ADMIN_PORT = whole("admin-port", 0, 0, 65535, Change.START);
     public static final Directive<String> ADMIN_BIND = text("admin-bind", "*", Change.START);
 

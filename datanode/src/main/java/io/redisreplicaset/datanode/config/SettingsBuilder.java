@@ -16,6 +16,7 @@ public final class SettingsBuilder {
     private final Settings settings = new Settings();
     private final Map<Directive<?>, List<String>> gathered = new HashMap<>();
     private final List<ConfigText.Line> users = new ArrayList<>();
+    private final List<ConfigText.Line> sentinelLines = new ArrayList<>();
     private final Map<String, String> renamedCommands = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
@@ -23,6 +24,10 @@ public final class SettingsBuilder {
     public void add(ConfigText.Line line) throws ConfigException {
         if (line.isUser() && !line.arguments().isEmpty()) {
             users.add(line);
+            return;
+        }
+        if (line.isOfSentinel()) {
+            sentinelLines.add(line);
             return;
         }
         if (line.name().equalsIgnoreCase(RENAME)) {
@@ -75,6 +80,11 @@ public final class SettingsBuilder {
     /// The lines that describe users: no directives, since what they mean is not known here.
     public List<ConfigText.Line> users() {
         return List.copyOf(users);
+    }
+
+    /// The lines that begin with `sentinel`, which a Sentinel reads itself.
+    public List<ConfigText.Line> sentinelLines() {
+        return List.copyOf(sentinelLines);
     }
 
     /// What `rename-command` gives to commands, in lower case: another name, or an empty one for none. It is no

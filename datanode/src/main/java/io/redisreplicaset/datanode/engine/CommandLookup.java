@@ -39,7 +39,9 @@ final class CommandLookup {
     ///
     /// @throws ErrorReply there is none
     CommandSpec find(Client client, Request request) {
-        CommandSpec spec = client.isUpstream() ? commands.findInHistory(request) : commands.find(request);
+        CommandSpec spec = client.isUpstream()
+                ? commands.findInHistory(request)
+                : client.commandsOr(commands).find(request);
         if (spec == null) {
             if (request.is(0, "post") || request.is(0, "host:")) {
                 turnAwayBrowser(client);

@@ -144,6 +144,7 @@ public final class Engine implements NodeControl {
         client.deliversThrough(core.replyGate()::deliver);
         limit.connecting(client);
         core.clients().add(client);
+        parts.all().forEach(part -> part.clientCame(client));
         return client;
     }
 
@@ -152,7 +153,7 @@ public final class Engine implements NodeControl {
         core.clients().remove(client);
         core.memoryUse().recount(client, true);
         limit.gone(client);
-        core.pubSub().unsubscribeAll(client);
+        client.pubSubOr(core.pubSub()).unsubscribeAll(client);
         core.watches().unwatchAll(client);
         core.invalidations().stop(client);
         core.replyGate().forget(client);
@@ -383,7 +384,7 @@ public final class Engine implements NodeControl {
         parked.sendAway(client -> client.parking() instanceof Parking.Postponed, error);
         core.replyGate().dropAll();
         for (Client client : List.copyOf(core.clients().all())) {
-            if (client.kind() == Client.Kind.NORMAL && !client.isControl() && !client.isClosing()) {
+            if (client.isOrdinary() && !client.isClosing()) {
                 client.connection().close();
             }
         }

@@ -16,6 +16,9 @@ public interface EnginePart {
         return Long.MAX_VALUE;
     }
 
+    /// A connection was accepted; nothing of it has been read.
+    default void clientCame(Client client) {}
+
     /// A client's connection is closed.
     default void clientGone(Client client) {}
 }

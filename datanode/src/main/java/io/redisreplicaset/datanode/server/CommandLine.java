@@ -2,8 +2,10 @@ package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.config.SettingsBuilder;
+import io.redisreplicaset.datanode.config.UpstreamAddress;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.io.BufferedReader;
@@ -23,17 +25,23 @@ import java.util.Optional;
 /// @param users the lines that describe users
 /// @param renamedCommands see [SettingsBuilder#renamedCommands]
 /// @param warnings what the log should say about the settings
+/// @param sentinel the lines for a Sentinel; empty where this is a data node
 record CommandLine(
         Settings settings,
         Optional<Path> file,
         List<ConfigText.Line> users,
         Map<String, String> renamedCommands,
-        List<String> warnings) {
+        List<String> warnings,
+        Optional<List<ConfigText.Line>> sentinel) {
     /// Files that include one another in a circle end here.
     private static final int MAX_INCLUDE_DEPTH = 16;
 
+    private static final String SENTINEL = "--sentinel";
+    private static final long SENTINEL_PORT = 26_379;
+
     static final String USAGE = """
             Usage: rrs-node [redis.conf | -] [--directive value ...]
+                   rrs-node --sentinel sentinel.conf [--directive value ...]
                    rrs-node -v | --version
                    rrs-node -h | --help
 
@@ -46,8 +54,14 @@ record CommandLine(
             Members of a set, and their directives replicaset-*: config/docs/node-protocol.md.""";
 
     /// @throws ConfigException names the line or argument, what was wanted and what was found
-    static CommandLine parse(List<String> arguments) throws ConfigException {
+    static CommandLine parse(List<String> words) throws ConfigException {
         SettingsBuilder builder = new SettingsBuilder();
+        List<String> arguments = new ArrayList<>(words);
+        boolean isSentinel = takeSentinelSwitch(arguments);
+        if (isSentinel) {
+            builder.settings().set(Directives.PORT, SENTINEL_PORT);
+            builder.settings().set(Directives.PROTECTED_MODE, false);
+        }
         int next = 0;
         Optional<Path> file = Optional.empty();
         if (!arguments.isEmpty() && !arguments.getFirst().startsWith("--")) {
@@ -61,8 +75,56 @@ record CommandLine(
             }
         }
         addOptions(builder, arguments.subList(next, arguments.size()));
+        List<ConfigText.Line> lines = builder.sentinelLines();
+        if (isSentinel) {
+            requireFileOfSentinel(file, lines);
+            withoutData(builder.settings());
+        } else if (!lines.isEmpty()) {
+            throw new ConfigException(
+                    lines.getFirst().placeOfSecret() + ": this is for a Sentinel; start one with " + SENTINEL);
+        }
         return new CommandLine(
-                builder.settings(), file, builder.users(), builder.renamedCommands(), builder.warnings());
+                builder.settings(),
+                file,
+                builder.users(),
+                builder.renamedCommands(),
+                builder.warnings(),
+                isSentinel ? Optional.of(lines) : Optional.empty());
+    }
+
+    /// `--sentinel` is the switch where it comes first or has no words behind it; elsewhere it begins a directive.
+    private static boolean takeSentinelSwitch(List<String> arguments) {
+        for (int i = 0; i < arguments.size(); i++) {
+            if (arguments.get(i).equals(SENTINEL)
+                    && (i == 0
+                            || i + 1 == arguments.size()
+                            || arguments.get(i + 1).startsWith("--"))) {
+                arguments.remove(i);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void requireFileOfSentinel(Optional<Path> file, List<ConfigText.Line> lines) throws ConfigException {
+        Path own =
+                file.orElseThrow(() -> new ConfigException("a Sentinel needs a config file: it keeps its state there"));
+        for (ConfigText.Line line : lines) {
+            boolean isMonitor = line.arguments().stream().limit(1).anyMatch("monitor"::equalsIgnoreCase);
+            if (isMonitor && !line.source().equals(own.toString())) {
+                throw new ConfigException(
+                        line.place() + ": this line changes with each failover, and belongs into " + own);
+            }
+        }
+    }
+
+    /// A Sentinel's file is often made from a server's, and its folder may be that server's too.
+    private static void withoutData(Settings settings) {
+        settings.set(Directives.SAVE, List.of());
+        settings.set(Directives.SHUTDOWN_ON_SIGINT, Directives.SHUTDOWN_ON_SIGINT.defaultValue());
+        settings.set(Directives.SHUTDOWN_ON_SIGTERM, Directives.SHUTDOWN_ON_SIGTERM.defaultValue());
+        settings.set(Directives.REPLICA_OF, UpstreamAddress.NONE);
+        settings.set(Directives.REPLICASET_ID, "");
     }
 
     private static void addFile(SettingsBuilder builder, Path path, int depth) throws ConfigException {
@@ -130,9 +192,6 @@ record CommandLine(
     private static void addOption(SettingsBuilder builder, List<String> words) throws ConfigException {
         if (words.isEmpty()) {
             return;
-        }
-        if (words.getFirst().equals("sentinel")) {
-            throw new ConfigException("--sentinel: this release has no Sentinel mode");
         }
         // `--replicaof "host port"` is as good as two words.
         builder.add(new ConfigText.Line("command line", 0, isLoneSave(words) ? List.of("save", "") : words));

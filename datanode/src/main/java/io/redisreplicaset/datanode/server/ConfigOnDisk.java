@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -37,11 +40,22 @@ record ConfigOnDisk(Path file, AwaitedFileWork disk) implements ConfigChanges.Co
         Path temporary = file.resolveSibling(
                 file.getFileName() + ".new-" + ProcessHandle.current().pid());
         try {
+            Files.deleteIfExists(temporary);
+            if (Files.isRegularFile(file)) {
+                // The file may hold passwords: its successor is for no more readers than it was.
+                var permissions = new HashSet<>(Files.getPosixFilePermissions(file));
+                permissions.add(PosixFilePermission.OWNER_WRITE);
+                Files.createFile(temporary, PosixFilePermissions.asFileAttribute(permissions));
+            }
             Files.write(temporary, text);
             try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 written.force(true);
             }
-            return Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
+                folder.force(true);
+            }
+            return file;
         } catch (IOException refused) {
             // On a full disk half a file would only take what room is left.
             Files.deleteIfExists(temporary);

@@ -77,6 +77,7 @@ final class DataNode {
     private final Listeners listeners;
     private final ProcessFiles files;
     private final Admin admin;
+    private final Optional<SentinelService> sentinel;
 
     /// Takes the data folder, and binds the ports: clients that connect are answered as soon as [#run] is called.
     ///
@@ -89,7 +90,7 @@ final class DataNode {
     private DataNode(CommandLine line) throws IOException, ConfigException {
         settings = line.settings();
         files = ProcessFiles.prepare(settings);
-        log = LogWriter.open(settings);
+        log = LogWriter.open(settings, line.sentinel().isPresent());
         line.warnings().forEach(log::warning);
         SystemClock clock = new SystemClock();
         loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock);
@@ -127,11 +128,18 @@ final class DataNode {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
             info.addAll(List.of(present.member(), present.masterPort()));
+            if (settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0) {
+                parts.add(new SentinelPort(core, present));
+            }
         });
+        sentinel = line.sentinel().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SentinelService(core, loop, exit, line, files.folder()));
+        sentinel.ifPresent(parts::add);
         parts.addAll(List.of(shutdown, admin, score, new SystemMemory(core.memoryUse(), clock.nanos())));
         engine = new Engine(
                 core,
-                commands(line.renamedCommands()),
+                rename(sentinel.map(SentinelService::commands).orElseGet(DataNode::commands), line.renamedCommands()),
                 new Engine.Parts(
                         replication,
                         snapshots,
@@ -153,6 +161,9 @@ final class DataNode {
         config.onChange(Directives.BIND, () -> listeners.follow(settings, "Failed to bind to specified addresses."));
         banner();
         admin.open();
+        if (sentinel.isPresent()) {
+            sentinel.get().begin();
+        }
         files.writePid(log);
     }
 
@@ -164,8 +175,7 @@ final class DataNode {
     }
 
     /// @param renamed new names by old ones; an empty one for a command that is not to be found
-    private static CommandTable commands(Map<String, String> renamed) throws ConfigException {
-        CommandTable table = commands();
+    private static CommandTable rename(CommandTable table, Map<String, String> renamed) throws ConfigException {
         for (Map.Entry<String, String> each : renamed.entrySet()) {
             String from = each.getKey();
             String to = each.getValue();
@@ -225,7 +235,9 @@ final class DataNode {
             StdinWatch.start(() -> shutdown.signalled("SIGTERM"));
         }
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
-        loading.begin(isMaster, new AfterLoad(replication.restoring()));
+        if (sentinel.isEmpty()) {
+            loading.begin(isMaster, new AfterLoad(replication.restoring()));
+        }
         loop.run(engine);
         listeners.close();
         admin.close();

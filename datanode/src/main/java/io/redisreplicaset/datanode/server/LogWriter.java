@@ -3,10 +3,12 @@ package io.redisreplicaset.datanode.server;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.NodeLog;
+import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -31,11 +33,15 @@ final class LogWriter implements NodeLog {
         this.target = target;
     }
 
+    /// A relative `logfile` lies in `dir`.
+    ///
     /// @throws IOException `logfile` can't be opened for appending
     @SuppressWarnings("resource") // open until the process ends
-    static LogWriter open(Settings settings) throws IOException {
+    static LogWriter open(Settings settings, boolean isSentinel) throws IOException {
         String file = settings.get(Directives.LOG_FILE);
-        LogWriter log = new LogWriter(file.isEmpty() ? System.out : new FileOutputStream(file, true));
+        File path = Path.of(settings.get(Directives.DIR)).resolve(file).toFile();
+        LogWriter log = new LogWriter(file.isEmpty() ? System.out : new FileOutputStream(path, true));
+        log.role = isSentinel ? 'X' : 'M';
         log.level(settings.get(Directives.LOG_LEVEL));
         return log;
     }
@@ -48,9 +54,11 @@ final class LogWriter implements NodeLog {
         }
     }
 
-    /// `M` for a master, `S` for a replica.
+    /// `M` for a master, `S` for a replica; a Sentinel keeps its `X`.
     void role(boolean isReplica) {
-        role = isReplica ? 'S' : 'M';
+        if (role != 'X') {
+            role = isReplica ? 'S' : 'M';
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.redisreplicaset.datanode.transport.OwnerLoop;
 import io.redisreplicaset.datanode.transport.PeerLinks;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -35,10 +36,12 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         Settings settings = core.settings();
         String setId = settings.get(Directives.REPLICASET_ID);
         if (setId.isEmpty()) {
-            long masterPort = settings.whole(Directives.REPLICASET_MASTER_PORT);
-            if (masterPort != 0) {
-                throw new ConfigException(
-                        "replicaset-master-port: wanted 0 on a node without replicaset-id, got " + masterPort);
+            for (var directive : List.of(Directives.REPLICASET_MASTER_PORT, Directives.REPLICASET_SENTINEL_PORT)) {
+                long port = settings.whole(directive);
+                if (port != 0) {
+                    throw new ConfigException(
+                            directive.name() + ": wanted 0 on a node without replicaset-id, got " + port);
+                }
             }
             return Optional.empty();
         }
@@ -46,6 +49,7 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
             throw new ConfigException(
                     "replicaof: a member of a set (replicaset-id) is told by its coordinator whom to follow");
         }
+        requireOwnSentinelPort(settings);
         MembershipConfig config;
         try {
             config = config(settings, setId);
@@ -59,6 +63,15 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config.heartbeatPeriodNanos());
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
         return Optional.of(new Membership(member, peers, masterPort, disk));
+    }
+
+    private static void requireOwnSentinelPort(Settings settings) throws ConfigException {
+        long port = settings.whole(Directives.REPLICASET_SENTINEL_PORT);
+        if (port != 0
+                && (port == settings.whole(Directives.PORT)
+                        || port == settings.whole(Directives.REPLICASET_MASTER_PORT))) {
+            throw new ConfigException("replicaset-sentinel-port: wanted a port of its own, got " + port);
+        }
     }
 
     private static MembershipConfig config(Settings settings, String setId) {

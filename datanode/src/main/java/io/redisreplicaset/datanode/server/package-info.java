@@ -17,6 +17,12 @@
 /// | `AwaitedFileWork` | a bounded wait for the file of the configuration, or of the users |
 /// | `ConfigOnDisk`, `ProcessFiles` | the `redis.conf`; the data folder and the pid file |
 ///
+/// | Sentinel | duty |
+/// |---|---|
+/// | `SentinelService` | `--sentinel`: the Sentinel's machine, wired |
+/// | `SentinelConf`, `ScriptProcesses` | its file; its scripts as processes |
+/// | `SentinelPort` | the Sentinel face of a member, wired |
+///
 /// | the process | duty |
 /// |---|---|
 /// | `Signals`, `StdinWatch`, `Exit` | SIGTERM and SIGINT; ends the node with its supervisor; the way out |

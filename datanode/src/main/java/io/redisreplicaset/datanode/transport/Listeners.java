@@ -28,7 +28,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The sockets that clients connect to: `bind`, `port`, `replicaset-master-port`, `unixsocket`.
+/// The sockets that clients connect to: `bind`, `port`, `replicaset-master-port`, `replicaset-sentinel-port`,
+/// `unixsocket`.
 public final class Listeners {
     /// @param address as `bind` names it
     private record Place(String address, int port) {}
@@ -93,6 +94,7 @@ public final class Listeners {
         if (masterPort.isPresent()) {
             MasterPort passages = masterPort.get();
             bindAll(addresses, ofMaster, () -> masterBootstrap(passages));
+            bindAll(addresses, (int) settings.whole(Directives.REPLICASET_SENTINEL_PORT), this::bootstrap);
         }
     }
 

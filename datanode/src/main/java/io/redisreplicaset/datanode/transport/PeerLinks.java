@@ -38,6 +38,11 @@ public final class PeerLinks implements Heartbeats, EnginePart {
                 links.add(new PeerLink(peer, owner, listener, password));
             }
         }
+        askNow();
+    }
+
+    /// The next round of heartbeats does not wait for its time.
+    public void askNow() {
         nextRoundNanos = 0;
     }
 

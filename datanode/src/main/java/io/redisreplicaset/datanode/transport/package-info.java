@@ -18,6 +18,7 @@
 /// | [ReplicaFeed] | the way out to one replica |
 /// | [PeerLinks], `PeerLink` | heartbeats to the other nodes of the set; one connection for them |
 /// | [TransferLinks], `TransferLink` | connections to servers that get keys by MIGRATE; one of them |
+/// | [SentinelLinks] | a Sentinel's connections to servers and to other Sentinels |
 /// | [TransportKind] | which of the kernel's interfaces carries the connections |
 /// | `HostResolver`, `Addresses` | names as addresses, without waiting; both ends of a connection as text |
 /// | `ChannelActions`, `SocketOptions` | what is done to a channel without waiting; TCP options |

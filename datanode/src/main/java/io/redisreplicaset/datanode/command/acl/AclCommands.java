@@ -98,7 +98,8 @@ public final class AclCommands {
                 throw new ErrorReply("ERR Unknown category '" + in.text(2) + "'");
             }
             for (KnownCommand command : KnownCommands.all()) {
-                if (command.categories().contains(category)) {
+                boolean isHere = in.isAtSentinel() || !command.name().startsWith("sentinel");
+                if (isHere && command.categories().contains(category)) {
                     words.add(command.name());
                 }
             }

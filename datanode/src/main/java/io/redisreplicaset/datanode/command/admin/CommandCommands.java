@@ -38,7 +38,7 @@ final class CommandCommands {
                 .flags(LOADING, STALE)
                 .sub(
                         open("count", 2),
-                        in -> in.reply().integer(in.node().commands().all().size()))
+                        in -> in.reply().integer(in.commands().all().size()))
                 .sub(open("info", -2), CommandCommands::info)
                 .sub(open("docs", -2), CommandCommands::docs)
                 .sub(open("list", -2), CommandCommands::list)
@@ -55,7 +55,7 @@ final class CommandCommands {
     }
 
     private static void all(Invocation in) {
-        Collection<CommandSpec> all = in.node().commands().all();
+        Collection<CommandSpec> all = in.commands().all();
         in.reply().array(all.size());
         all.forEach(spec -> CommandReplies.describe(in.reply(), spec));
     }
@@ -79,7 +79,7 @@ final class CommandCommands {
     static @Nullable CommandSpec find(Invocation in, int index) {
         String name = in.text(index).toLowerCase(Locale.ROOT);
         int bar = name.indexOf('|');
-        CommandSpec spec = in.node().commands().named(bar < 0 ? name : name.substring(0, bar));
+        CommandSpec spec = in.commands().named(bar < 0 ? name : name.substring(0, bar));
         return spec == null || bar < 0 ? spec : spec.subcommand(name.substring(bar + 1));
     }
 
@@ -91,7 +91,7 @@ final class CommandCommands {
     private static void docs(Invocation in) {
         List<CommandSpec> wanted = new ArrayList<>();
         if (in.count() == 2) {
-            wanted.addAll(in.node().commands().all());
+            wanted.addAll(in.commands().all());
         } else {
             for (int i = 2; i < in.count(); i++) {
                 CommandSpec spec = find(in, i);
@@ -107,7 +107,7 @@ final class CommandCommands {
     private static void list(Invocation in) {
         Predicate<CommandSpec> wanted = wanted(in);
         List<String> names = new ArrayList<>();
-        for (CommandSpec spec : in.node().commands().all()) {
+        for (CommandSpec spec : in.commands().all()) {
             Stream.concat(Stream.of(spec), spec.subcommands().values().stream())
                     .filter(wanted)
                     .forEach(each -> names.add(each.name()));
@@ -143,7 +143,7 @@ final class CommandCommands {
     // ------------------------------------------------------------------ keys of a command
 
     private static void getKeys(Invocation in, boolean withFlags) {
-        CommandSpec spec = in.node().commands().named(in.text(2).toLowerCase(Locale.ROOT));
+        CommandSpec spec = in.commands().named(in.text(2).toLowerCase(Locale.ROOT));
         if (spec == null) {
             throw new ErrorReply("ERR Invalid command specified");
         }

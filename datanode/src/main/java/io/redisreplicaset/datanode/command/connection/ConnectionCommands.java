@@ -169,7 +169,7 @@ public final class ConnectionCommands {
     private static void replyHello(Invocation in, int protocol) {
         RespWriter reply = in.reply();
         reply.protocol(protocol);
-        reply.map(7);
+        reply.map(in.isAtSentinel() ? 6 : 7);
         reply.bulk("server");
         reply.bulk("redis");
         reply.bulk("version");
@@ -179,9 +179,13 @@ public final class ConnectionCommands {
         reply.bulk("id");
         reply.integer(in.client().id());
         reply.bulk("mode");
-        reply.bulk("standalone");
-        reply.bulk("role");
-        reply.bulk(in.node().replication().isReplica() ? "replica" : "master");
+        if (in.isAtSentinel()) {
+            reply.bulk("sentinel");
+        } else {
+            reply.bulk("standalone");
+            reply.bulk("role");
+            reply.bulk(in.node().replication().isReplica() ? "replica" : "master");
+        }
         reply.bulk("modules");
         reply.array(0);
     }

@@ -66,15 +66,11 @@ public final class PubSubCommands {
                 .key()
                 .runs(PubSubCommands::publishToShard));
         table.add(pubsub("pubsub", -2, "What is listened to.")
-                .sub(open("channels", -2), in -> list(in, in.node().pubSub().allChannels()))
-                .sub(open("numsub", -2), in -> count(in, in.node().pubSub()::subscribers))
-                .sub(
-                        open("shardchannels", -2),
-                        in -> list(in, in.node().pubSub().allShardChannels()))
-                .sub(open("shardnumsub", -2), in -> count(in, in.node().pubSub()::shardSubscribers))
-                .sub(
-                        open("numpat", 2),
-                        in -> in.reply().integer(in.node().pubSub().patternCount()))
+                .sub(open("channels", -2), in -> list(in, in.pubSub().allChannels()))
+                .sub(open("numsub", -2), in -> count(in, in.pubSub()::subscribers))
+                .sub(open("shardchannels", -2), in -> list(in, in.pubSub().allShardChannels()))
+                .sub(open("shardnumsub", -2), in -> count(in, in.pubSub()::shardSubscribers))
+                .sub(open("numpat", 2), in -> in.reply().integer(in.pubSub().patternCount()))
                 .sub(
                         named("help", 2).flags(LOADING, STALE).docs("pubsub", "6.2.0", "PUBSUB HELP."),
                         PubSubCommands::help)
@@ -98,7 +94,7 @@ public final class PubSubCommands {
     private static void subscribe(Invocation in) {
         for (int i = 1; i < in.count(); i++) {
             KeyBytes channel = new KeyBytes(in.bytes(i));
-            in.node().pubSub().subscribe(in.client(), channel);
+            in.pubSub().subscribe(in.client(), channel);
             confirm(in, "subscribe", channel, listened(in));
         }
     }
@@ -112,7 +108,7 @@ public final class PubSubCommands {
     private static void subscribePatterns(Invocation in) {
         for (int i = 1; i < in.count(); i++) {
             KeyBytes pattern = new KeyBytes(in.bytes(i));
-            in.node().pubSub().subscribePattern(in.client(), pattern);
+            in.pubSub().subscribePattern(in.client(), pattern);
             confirm(in, "psubscribe", pattern, listened(in));
         }
     }
@@ -123,7 +119,7 @@ public final class PubSubCommands {
         }
         for (int i = 1; i < in.count(); i++) {
             KeyBytes channel = new KeyBytes(in.bytes(i));
-            in.node().pubSub().subscribeShard(in.client(), channel);
+            in.pubSub().subscribeShard(in.client(), channel);
             confirm(in, "ssubscribe", channel, listenedShards(in));
         }
     }
@@ -138,19 +134,19 @@ public final class PubSubCommands {
     }
 
     private static void unsubscribe(Invocation in) {
-        PubSub pubSub = in.node().pubSub();
+        PubSub pubSub = in.pubSub();
         Collection<KeyBytes> all = in.client().subscriptions().channels();
         unsubscribe(in, "unsubscribe", all, pubSub::unsubscribe, PubSubCommands::listened);
     }
 
     private static void unsubscribePatterns(Invocation in) {
-        PubSub pubSub = in.node().pubSub();
+        PubSub pubSub = in.pubSub();
         Collection<KeyBytes> all = in.client().subscriptions().patterns();
         unsubscribe(in, "punsubscribe", all, pubSub::unsubscribePattern, PubSubCommands::listened);
     }
 
     private static void unsubscribeShards(Invocation in) {
-        PubSub pubSub = in.node().pubSub();
+        PubSub pubSub = in.pubSub();
         Collection<KeyBytes> all = in.client().subscriptions().shardChannels();
         unsubscribe(in, "sunsubscribe", all, pubSub::unsubscribeShard, PubSubCommands::listenedShards);
     }
@@ -196,13 +192,13 @@ public final class PubSubCommands {
             throw new ErrorReply("ERR Channel " + HistoryMarker.CHANNEL
                     + " belongs to the set: only its master marks epochs there, and no client publishes to it");
         }
-        int receivers = in.node().pubSub().publish(in.bytes(1), in.bytes(2));
+        int receivers = in.pubSub().publish(in.bytes(1), in.bytes(2));
         in.propagateAnyway();
         in.reply().integer(receivers);
     }
 
     private static void publishToShard(Invocation in) {
-        int receivers = in.node().pubSub().publishShard(in.bytes(1), in.bytes(2));
+        int receivers = in.pubSub().publishShard(in.bytes(1), in.bytes(2));
         in.propagateAnyway();
         in.reply().integer(receivers);
     }

@@ -1,0 +1,210 @@
+package io.redisreplicaset.datanode.command.sentinel;
+
+import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
+import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
+import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
+import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.CommandFlag.PUBSUB;
+import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
+import static io.redisreplicaset.datanode.command.CommandFlag.STEERS;
+import static io.redisreplicaset.datanode.command.CommandFlag.SUBSCRIBED;
+
+import io.redisreplicaset.datanode.command.CommandHandler;
+import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HelpText;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.command.Parking;
+import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.sentinel.SentinelAnswers;
+import io.redisreplicaset.datanode.sentinel.SentinelMachine;
+import io.redisreplicaset.datanode.sentinel.SetFace;
+import io.redisreplicaset.datanode.sentinel.Subcommand;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The table of a Sentinel's port. No command in it touches data.
+public final class SentinelCommands {
+    private static final List<String> SHARED =
+            List.of("auth", "hello", "client", "command", "subscribe", "unsubscribe", "psubscribe", "punsubscribe");
+    private static final List<String> SECTIONS = List.of("server", "clients", "stats", "cpu");
+    private static final Set<String> ALL_SECTIONS = Set.of("all", "default", "everything");
+    private static final Set<String> SHUTDOWN_OPTIONS = Set.of("save", "nosave", "now", "force");
+
+    private final Supplier<? extends SentinelAnswers> sentinel;
+    private final BiFunction<Subcommand, List<String>, BooleanSupplier> readiness;
+
+    private SentinelCommands(
+            Supplier<? extends SentinelAnswers> sentinel,
+            BiFunction<Subcommand, List<String>, BooleanSupplier> readiness) {
+        this.sentinel = sentinel;
+        this.readiness = readiness;
+    }
+
+    /// The commands of redis-sentinel 7.0.
+    ///
+    /// @param ofNode the commands of a node, for this call to take from and to change
+    /// @param machine asked for each request, and has been told the time
+    public static CommandTable ofSentinel(CommandTable ofNode, Supplier<SentinelMachine> machine) {
+        CommandTable table = new SentinelCommands(
+                        machine, (subcommand, words) -> machine.get().prepare(subcommand, words))
+                .table(ofNode)
+                .add(named(ofNode, "acl"))
+                .add(like(ofNode, "shutdown").flags(ADMIN).runs(SentinelCommands::shutdown));
+        named(table, "client").subcommands().keySet().removeAll(Set.of("no-touch", "setinfo"));
+        return table;
+    }
+
+    /// The commands of a member's Sentinel port, which does not steer the node behind it.
+    ///
+    /// @param ofNode the commands of a node, for this call to take from and to change
+    /// @param face asked for each request, and is up to date
+    public static CommandTable ofSet(CommandTable ofNode, Supplier<SetFace> face) {
+        CommandTable table =
+                new SentinelCommands(face, (_, _) -> () -> true).table(ofNode).add(named(ofNode, "quit"));
+        named(table, "client").subcommands().keySet().retainAll(Set.of("id", "info", "getname", "setname", "setinfo"));
+        return table;
+    }
+
+    private CommandTable table(CommandTable ofNode) {
+        CommandTable table = new CommandTable();
+        SHARED.forEach(name -> table.add(named(ofNode, name)));
+        CommandHandler ping = Objects.requireNonNull(named(ofNode, "ping").handler());
+        return table.add(like(ofNode, "ping").flags(FAST, SUBSCRIBED).runs(ping))
+                .add(like(ofNode, "info").runs(this::info))
+                .add(like(ofNode, "role").flags(FAST).runs(this::role))
+                .add(like(ofNode, "publish")
+                        .flags(PUBSUB, FAST)
+                        .runs(in -> write(in.reply(), sentinel.get().published(in.text(1), in.text(2)))))
+                .add(sentinelCommand());
+    }
+
+    private CommandSpec sentinelCommand() {
+        CommandSpec.Builder command = always("sentinel", -2).flags(ADMIN).docs("sentinel", "2.8.4", "Asks a Sentinel.");
+        for (Subcommand each : Subcommand.values()) {
+            command.sub(
+                    always(each.word(), each.arity()).flags(ADMIN).docs("sentinel", each.since(), each.summary()),
+                    in -> run(in, each));
+        }
+        return command.sub(always("help", 2).docs("sentinel", "6.2.0", "SENTINEL HELP."), SentinelCommands::help)
+                .container();
+    }
+
+    private static CommandSpec named(CommandTable table, String name) {
+        return Objects.requireNonNull(table.named(name), name);
+    }
+
+    private static CommandSpec.Builder like(CommandTable ofNode, String name) {
+        CommandSpec spec = named(ofNode, name);
+        return always(name, spec.arity()).docs(spec.group(), spec.since(), spec.summary());
+    }
+
+    /// A command that is answered whatever state the data of the process are in.
+    private static CommandSpec.Builder always(String name, int arity) {
+        return CommandSpec.named(name, arity).flags(LOADING, STALE, ALLOW_BUSY, STEERS);
+    }
+
+    private static void help(Invocation in) {
+        HelpText.reply(in, Stream.of(Subcommand.values()).map(Subcommand::help).collect(Collectors.joining()));
+    }
+
+    private void run(Invocation in, Subcommand subcommand) {
+        List<String> arguments =
+                IntStream.range(2, in.count()).mapToObj(in::text).toList();
+        BooleanSupplier isReady = readiness.apply(subcommand, arguments);
+        Supplier<RespValue> answer = () -> sentinel.get().answer(subcommand, arguments);
+        if (!isReady.getAsBoolean()) {
+            in.client().park(new Parking.ForDisk(new Postponed(isReady, answer)));
+            return;
+        }
+        switch (answer.get()) {
+            case RespValue.Failure(String error) -> throw new ErrorReply(error);
+            case RespValue.Absent _ -> in.reply().nilArray();
+            case RespValue value -> write(in.reply(), value);
+        }
+    }
+
+    /// A change that waits for a name server before it goes to the disk.
+    private record Postponed(BooleanSupplier isReady, Supplier<RespValue> answer) implements Parking.LateAnswer {
+        @Override
+        public boolean isKnown() {
+            return isReady.getAsBoolean();
+        }
+
+        @Override
+        public void write(RespWriter reply) {
+            SentinelCommands.write(reply, answer.get());
+        }
+    }
+
+    private static void write(RespWriter reply, RespValue value) {
+        switch (value) {
+            case RespValue.Simple(String text) -> reply.simple(text);
+            case RespValue.Failure(String text) -> reply.error(text);
+            case RespValue.Whole(long number) -> reply.integer(number);
+            case RespValue.Bulk(byte[] bytes) -> reply.bulk(bytes);
+            case RespValue.Absent _ -> reply.nil();
+            case RespValue.Sequence(List<RespValue> elements) -> {
+                reply.array(elements.size());
+                elements.forEach(element -> write(reply, element));
+            }
+            case RespValue.Mapping(List<RespValue> elements) -> {
+                reply.map(elements.size() / 2);
+                elements.forEach(element -> write(reply, element));
+            }
+            case RespValue.NumberText _, RespValue.Truth _, RespValue.Push _ ->
+                throw new IllegalStateException("no Sentinel answers with " + value);
+        }
+    }
+
+    private static List<String> lowerCaseArguments(Invocation in) {
+        return IntStream.range(1, in.count())
+                .mapToObj(i -> in.text(i).toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private void info(Invocation in) {
+        List<String> wanted = lowerCaseArguments(in);
+        boolean wantsAll = wanted.isEmpty() || wanted.stream().anyMatch(ALL_SECTIONS::contains);
+        List<String> ofProcess = SECTIONS.stream()
+                .filter(section -> wantsAll || wanted.contains(section))
+                .toList();
+        StringBuilder text = new StringBuilder();
+        if (!ofProcess.isEmpty()) {
+            text.append(in.node().control().info(ofProcess).replace("redis_mode:standalone", "redis_mode:sentinel"));
+        }
+        if (wantsAll || wanted.contains("sentinel")) {
+            text.append(text.isEmpty() ? "" : "\r\n").append("# Sentinel\r\n");
+            sentinel.get().info().forEach((name, value) -> text.append(name + ":" + value + "\r\n"));
+        }
+        in.reply().verbatim("txt", text.toString());
+    }
+
+    private void role(Invocation in) {
+        List<String> names = sentinel.get().masterNames();
+        in.reply().array(2);
+        in.reply().bulk("sentinel");
+        in.reply().array(names.size());
+        names.forEach(in.reply()::bulk);
+    }
+
+    /// Never saves: an empty snapshot could replace that of a server in the same folder.
+    private static void shutdown(Invocation in) {
+        if (!SHUTDOWN_OPTIONS.containsAll(lowerCaseArguments(in))) {
+            throw ErrorReply.syntax();
+        }
+        in.node().control().shutdown(NodeControl.SaveOnExit.NEVER, true, false);
+        in.client().park(new Parking.ForShutdown());
+    }
+}

@@ -1,0 +1,69 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.sentinel.SentinelMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/// The processes of a Sentinel's scripts. Each is started and waited for on a thread of its own, so that a slow start
+/// delays no failover; the machine bounds their number.
+final class ScriptProcesses {
+    /// The code of a script that could not be started: it is not tried again.
+    private static final int NOT_STARTED = 2;
+
+    private final Path folder;
+    private final Executor owner;
+    private final NodeLog log;
+    private final Supplier<SentinelMachine> machine;
+    private final Map<Long, Thread> waiters = new HashMap<>();
+
+    ScriptProcesses(Path folder, Executor owner, NodeLog log, Supplier<SentinelMachine> machine) {
+        this.folder = folder;
+        this.owner = owner;
+        this.log = log;
+        this.machine = machine;
+    }
+
+    void start(long job, List<String> command) {
+        waiters.put(job, Thread.ofPlatform().daemon().name("script").start(() -> {
+            int code = run(job, command);
+            owner.execute(() -> {
+                waiters.remove(job);
+                machine.get().scriptEnded(job, code);
+            });
+        }));
+    }
+
+    void kill(long job) {
+        Objects.requireNonNull(waiters.get(job)).interrupt();
+    }
+
+    private int run(long job, List<String> command) {
+        List<String> words = new ArrayList<>(command);
+        words.set(0, folder.resolve(command.getFirst()).toString());
+        Process process;
+        try {
+            process = new ProcessBuilder(words)
+                    .directory(folder.toFile())
+                    .inheritIO()
+                    .start();
+        } catch (IOException refused) {
+            log.warning("Can't start the script " + command.getFirst() + ": " + PlainReason.of(refused));
+            return NOT_STARTED;
+        }
+        owner.execute(() -> machine.get().scriptStarted(job, process.pid()));
+        try {
+            return process.waitFor();
+        } catch (InterruptedException overdue) {
+            return process.destroyForcibly().onExit().join().exitValue();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.ConfigRewriter;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.sentinel.SentinelDisk;
+import io.redisreplicaset.datanode.sentinel.SentinelFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The `sentinel.conf` on disk.
+final class SentinelConf implements SentinelDisk {
+    private final EngineCore core;
+    private final ConfigOnDisk file;
+    private final Path folder;
+    private List<String> lastWritten = List.of();
+    private boolean isFailing;
+
+    /// @param folder where the relative paths of scripts begin
+    SentinelConf(EngineCore core, ConfigOnDisk file, Path folder) {
+        this.core = core;
+        this.file = file;
+        this.folder = folder;
+    }
+
+    @Override
+    public boolean save(List<List<String>> lines) {
+        try {
+            List<String> text = ConfigRewriter.withUsers(
+                    SentinelFile.rewrite(read(), lines), core.access().linesForConfig());
+            file.write(text);
+            lastWritten = text;
+            if (isFailing) {
+                core.log().warning("The config file is saved again");
+            }
+            isFailing = false;
+        } catch (IOException | ConfigException failed) {
+            if (!isFailing) {
+                core.log()
+                        .warning("Can't save the config file, and gives no vote until it can: "
+                                + PlainReason.of(failed));
+            }
+            isFailing = true;
+        }
+        return !isFailing;
+    }
+
+    /// A file that somebody has removed comes back whole.
+    private List<String> read() throws IOException {
+        try {
+            return file.read();
+        } catch (NoSuchFileException removed) {
+            return lastWritten;
+        }
+    }
+
+    @Override
+    public boolean isExecutable(String path) {
+        try {
+            Path script = folder.resolve(path);
+            return Files.isRegularFile(script) && Files.isExecutable(script);
+        } catch (InvalidPathException noPath) {
+            return false;
+        }
+    }
+}

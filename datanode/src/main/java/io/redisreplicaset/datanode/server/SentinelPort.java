@@ -1,0 +1,123 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.Connection;
+import io.redisreplicaset.datanode.command.PubSub;
+import io.redisreplicaset.datanode.command.SidePort;
+import io.redisreplicaset.datanode.command.sentinel.SentinelCommands;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.membership.MasterRoute;
+import io.redisreplicaset.datanode.membership.MembershipStatus;
+import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.datanode.sentinel.Address;
+import io.redisreplicaset.datanode.sentinel.SentinelEffect;
+import io.redisreplicaset.datanode.sentinel.SetFace;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+
+/// `replicaset-sentinel-port`: the Sentinel face of a member, wired. Its clients have the node's users and limits, and
+/// commands and channels of their own: no application can publish a `+switch-master` to them.
+final class SentinelPort implements EnginePart {
+    /// While clients are connected, the face is at most this far behind the node. A busy node has many turns in it.
+    private static final long LOOK_NANOS = 10_000_000;
+
+    private final EngineCore core;
+    private final Membership membership;
+    private final int nodePort;
+    private final String portSuffix;
+    private final SetFace face;
+    private final SidePort side;
+    private final Set<Client> clients = new HashSet<>();
+    private String ownHost = "127.0.0.1";
+    private boolean knowsOwnHost;
+    private long epoch;
+    private long nextLookNanos;
+    private boolean owesLook;
+
+    SentinelPort(EngineCore core, Membership membership) {
+        this.core = core;
+        this.membership = membership;
+        Settings settings = core.settings();
+        int port = (int) settings.whole(Directives.REPLICASET_SENTINEL_PORT);
+        nodePort = (int) settings.whole(Directives.PORT);
+        portSuffix = ":" + port;
+        String setName = settings.get(Directives.REPLICASET_NAME).replaceFirst("-\\d+$", "");
+        face = new SetFace(
+                new SetFace.Facts(setName, port - nodePort, settings.whole(Directives.REPLICASET_DETECTION_MILLIS)));
+        side = new SidePort(
+                SentinelCommands.ofSet(DataNode.commands(), this::look),
+                new PubSub(core.clients().requestRoom()));
+    }
+
+    @Override
+    public void clientCame(Client client) {
+        if (client.connection().localAddress().endsWith(portSuffix)) {
+            // What happened while nobody listened is no news for this client.
+            look();
+            client.sidePort(side);
+            clients.add(client);
+        }
+    }
+
+    @Override
+    public void clientGone(Client client) {
+        clients.remove(client);
+    }
+
+    @Override
+    public void endOfTurn(long nowNanos) {
+        owesLook = !clients.isEmpty();
+        if (owesLook && nowNanos >= nextLookNanos) {
+            owesLook = false;
+            nextLookNanos = nowNanos + LOOK_NANOS;
+            look();
+        }
+    }
+
+    @Override
+    public long wantsTurnWithinNanos(long nowNanos) {
+        return owesLook ? Math.max(0, nextLookNanos - nowNanos) : Long.MAX_VALUE;
+    }
+
+    private SetFace look() {
+        membership.member().status().ifPresent(this::show);
+        return face;
+    }
+
+    private void show(MembershipStatus status) {
+        boolean isNewEpoch = status.epoch() != epoch;
+        epoch = status.epoch();
+        if (isNewEpoch || !knowsOwnHost) {
+            learnOwnHost();
+        }
+        boolean isCutOff =
+                status.role() == Role.MASTER && membership.member().masterRoute() instanceof MasterRoute.Nowhere;
+        for (SentinelEffect.Announce each : face.see(status, new Address(ownHost, nodePort), isCutOff)) {
+            side.pubSub().publish(Ascii.bytes(each.event()), each.payload().getBytes(StandardCharsets.UTF_8));
+        }
+        if (isNewEpoch && !face.namesMaster()) {
+            // The epoch has its master, who only has to say so.
+            membership.peers().askNow();
+        }
+    }
+
+    /// Nobody tells a node its address, but the coordinator and the peers connect to it. A person who logs in as they
+    /// do may have come through a tunnel, which ends on loopback.
+    private void learnOwnHost() {
+        core.clients().all().stream()
+                .filter(Client::isControl)
+                .map(Client::connection)
+                .filter(connection -> connection.localAddress().endsWith(":" + nodePort))
+                .min(Comparator.comparing(Connection::isLoopback))
+                .ifPresent(connection -> {
+                    ownHost = connection.localAddress().replaceAll("^\\[|]?:\\d+$", "");
+                    knowsOwnHost = true;
+                });
+    }
+}

@@ -1,0 +1,100 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.sentinel.SentinelCommands;
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.sentinel.Address;
+import io.redisreplicaset.datanode.sentinel.SentinelEffect;
+import io.redisreplicaset.datanode.sentinel.SentinelMachine;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.transport.OwnerLoop;
+import io.redisreplicaset.datanode.transport.SentinelLinks;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/// `--sentinel`: the Sentinel's machine, wired. Its clients, users and channels are those of an engine that holds no
+/// data and has no commands for any.
+final class SentinelService implements EnginePart {
+    private static final long NANOS_A_MILLI = 1_000_000;
+    private static final int SIMULATED_CRASH = 99;
+
+    private final EngineCore core;
+    private final Exit exit;
+    private final SentinelMachine machine;
+    private final SentinelLinks links;
+    private final ScriptProcesses scripts;
+
+    /// @param folder where scripts run
+    /// @throws ConfigException a `sentinel` line is wrong
+    SentinelService(EngineCore core, OwnerLoop loop, Exit exit, CommandLine line, Path folder) throws ConfigException {
+        this.core = core;
+        this.exit = exit;
+        Settings settings = core.settings();
+        machine = new SentinelMachine(
+                new SentinelMachine.Identity(
+                        core.newId(), (int) settings.whole(Directives.PORT), settings.get(Directives.REQUIRE_PASS)),
+                line.sentinel().orElseThrow(),
+                new SentinelConf(core, new ConfigOnDisk(line.file().orElseThrow()), folder),
+                core.random(),
+                core.clock().nanos() / NANOS_A_MILLI);
+        links = new SentinelLinks(loop, settings, this::machine);
+        scripts = new ScriptProcesses(folder, loop.tasks(), core.log(), this::machine);
+    }
+
+    private SentinelMachine machine() {
+        return machine.at(core.clock().nanos() / NANOS_A_MILLI);
+    }
+
+    CommandTable commands() {
+        return SentinelCommands.ofSentinel(DataNode.commands(), this::machine);
+    }
+
+    /// To be called when the port is bound: a second process that was started by mistake leaves the file alone.
+    ///
+    /// @throws IOException the file can't be replaced
+    void begin() throws IOException {
+        if (!machine.save()) {
+            throw new IOException(
+                    "a Sentinel keeps its state in its config file, and can't replace this one: see the log");
+        }
+        core.log().warning("Sentinel ID is " + machine.id());
+        core.log().notice("Ready to accept connections");
+    }
+
+    @Override
+    public void endOfTurn(long nowNanos) {
+        machine().advance().forEach(this::carryOut);
+    }
+
+    @Override
+    public long wantsTurnWithinNanos(long nowNanos) {
+        return Math.max(0, machine.dueAtMillis() * NANOS_A_MILLI - nowNanos);
+    }
+
+    private void carryOut(SentinelEffect effect) {
+        switch (effect) {
+            case SentinelEffect.Connect(long connection, Address to) -> links.connect(connection, to);
+            case SentinelEffect.Send(long connection, List<String> words) -> links.send(connection, words);
+            case SentinelEffect.Disconnect(long connection) -> links.disconnect(connection);
+            case SentinelEffect.Resolve(String host) -> links.resolve(host);
+            case SentinelEffect.Announce(String event, String payload, boolean isWarning) -> {
+                core.log().log(isWarning ? NodeLog.Level.WARNING : NodeLog.Level.NOTICE, event + " " + payload);
+                core.pubSub().publish(Ascii.bytes(event), payload.getBytes(StandardCharsets.UTF_8));
+            }
+            case SentinelEffect.Complain(String sentence) -> core.log().warning(sentence);
+            case SentinelEffect.RunScript(long job, List<String> command) -> scripts.start(job, command);
+            case SentinelEffect.KillScript(long job) -> scripts.kill(job);
+            case SentinelEffect.Crash _ -> {
+                core.log().warning("The Sentinel ends here, as SENTINEL SIMULATE-FAILURE has asked");
+                exit.halt(SIMULATED_CRASH);
+            }
+        }
+    }
+}

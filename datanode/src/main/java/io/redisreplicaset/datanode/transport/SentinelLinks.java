@@ -1,0 +1,175 @@
+package io.redisreplicaset.datanode.transport;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.util.NetUtil;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.resp.ReplyParser;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.sentinel.Address;
+import io.redisreplicaset.datanode.sentinel.SentinelMachine;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A Sentinel's connections to servers and to other Sentinels, by the numbers that its machine gives them.
+public final class SentinelLinks {
+    private static final int CONNECT_TIMEOUT_MILLIS = 3000;
+
+    /// INFO has some 5 kB. Whoever sends more than this in one reply loses its connection.
+    private static final int MAX_REPLY_BYTES = 4 * 1024 * 1024;
+
+    /// Whoever answers without reading loses its connection when so much waits to be sent.
+    private static final int MAX_UNSENT_BYTES = 1024 * 1024;
+
+    private final OwnerLoop owner;
+    private final Settings settings;
+    private final Supplier<SentinelMachine> machine;
+    private final Map<Long, Session> sessions = new HashMap<>();
+    private final SharedReadBuffer readBuffer = new SharedReadBuffer(OwnerLoop.READ_BYTES);
+    private final RespWriter scratch = new RespWriter(512);
+
+    /// @param machine asked whenever there is something to tell, and has been told the time
+    public SentinelLinks(OwnerLoop owner, Settings settings, Supplier<SentinelMachine> machine) {
+        this.owner = owner;
+        this.settings = settings;
+        this.machine = machine;
+    }
+
+    public void resolve(String host) {
+        HostResolver.resolve(
+                host,
+                0,
+                owner.tasks(),
+                found -> machine.get().resolved(host, Optional.of(NetUtil.toAddressString(found.getAddress()))),
+                _ -> machine.get().resolved(host, Optional.empty()));
+    }
+
+    public void connect(long connection, Address to) {
+        Session session = new Session(connection);
+        sessions.put(connection, session);
+        HostResolver.resolve(to.host(), to.port(), owner.tasks(), session::open, _ -> session.end());
+    }
+
+    /// The request leaves at the end of the turn.
+    public void send(long connection, List<String> words) {
+        Session session = sessions.get(connection);
+        if (session != null) {
+            session.send(words);
+        }
+    }
+
+    public void disconnect(long connection) {
+        Session session = sessions.get(connection);
+        if (session != null) {
+            session.end();
+        }
+    }
+
+    private final class Session extends ChannelInboundHandlerAdapter {
+        private final long connection;
+        private final ReplyParser replies = new ReplyParser(MAX_REPLY_BYTES);
+        private @Nullable ChannelHandlerContext context;
+
+        Session(long connection) {
+            this.connection = connection;
+        }
+
+        void open(InetSocketAddress target) {
+            Bootstrap bootstrap = new Bootstrap()
+                    .group(owner.eventLoop())
+                    .channelFactory(owner.kind()::client)
+                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                    .option(ChannelOption.TCP_NODELAY, true)
+                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                    .option(ChannelOption.RECVBUF_ALLOCATOR, readBuffer)
+                    .handler(this);
+            InetAddress source =
+                    NetUtil.createInetAddressFromIpAddressString(settings.get(Directives.BIND_SOURCE_ADDRESS));
+            if (source != null) {
+                bootstrap.localAddress(source, 0);
+            }
+            // Where the process has no descriptor left there is no channel, and another thread tells of the failure.
+            ChannelActions.onFailure(
+                    bootstrap.connect(target), () -> owner.tasks().execute(this::end));
+        }
+
+        void send(List<String> words) {
+            ChannelHandlerContext ctx = Objects.requireNonNull(context);
+            if (ctx.channel().bytesBeforeWritable() > MAX_UNSENT_BYTES) {
+                end();
+                return;
+            }
+            scratch.clear();
+            scratch.array(words.size());
+            words.forEach(scratch::bulk);
+            ChannelActions.write(
+                    ctx, ctx.alloc().directBuffer(scratch.length()).writeBytes(scratch.buffer(), 0, scratch.length()));
+            owner.flushLater(ctx::flush);
+        }
+
+        void end() {
+            if (sessions.remove(connection) != null) {
+                machine.get().disconnected(connection);
+            }
+            if (context != null) {
+                ChannelActions.close(context);
+            }
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext ctx) {
+            context = ctx;
+            if (sessions.containsKey(connection) && ctx.channel().localAddress() instanceof InetSocketAddress local) {
+                machine.get().connected(connection, NetUtil.toAddressString(local.getAddress()));
+            } else {
+                end();
+            }
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            try {
+                byte[] arrived = ByteBufUtil.getBytes(bytes);
+                replies.feed(arrived, 0, arrived.length);
+                for (RespValue reply = replies.next(); reply != null; reply = replies.next()) {
+                    machine.get().received(connection, reply);
+                }
+            } catch (RespProtocolException broken) {
+                end();
+            } finally {
+                bytes.release();
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            end();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            if (cause instanceof IOException) {
+                end();
+            } else {
+                owner.fail(cause);
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.redisreplicaset.datanode.wire;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.masterreplica.MasterReplica;
+import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisSentinelPool;
+
+/// Jedis and Lettuce, which know nothing but the Sentinels' ports and the master's name.
+@SuppressWarnings("deprecation") // JedisSentinelPool is what applications have
+final class SentinelClients implements AutoCloseable {
+    static final String PASSWORD = "foobared";
+
+    private final JedisSentinelPool jedis;
+    private final RedisClient lettuceClient = RedisClient.create();
+    private final StatefulRedisMasterReplicaConnection<String, String> lettuce;
+
+    SentinelClients(String name, List<Integer> ports) {
+        var login = DefaultJedisClientConfig.builder()
+                .password(PASSWORD)
+                .timeoutMillis(30_000)
+                .build();
+        jedis = new JedisSentinelPool(
+                name,
+                ports.stream().map(port -> new HostAndPort("127.0.0.1", port)).collect(Collectors.toSet()),
+                login,
+                login);
+        RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId(name).withPassword(PASSWORD.toCharArray());
+        ports.forEach(port -> uri.withSentinel("127.0.0.1", port, PASSWORD));
+        lettuce = MasterReplica.connect(lettuceClient, StringCodec.UTF8, uri.build());
+    }
+
+    static String ask(int port, String... words) {
+        try (Wire wire = new Wire(port)) {
+            wire.call("AUTH", PASSWORD);
+            return wire.call(words).asText();
+        }
+    }
+
+    static void await(Callable<Boolean> condition) {
+        Awaitility.await()
+                .atMost(Server.PATIENCE)
+                .pollInterval(Duration.ofMillis(10))
+                .ignoreExceptions()
+                .until(condition);
+    }
+
+    /// Each library sets the key of its name, and tries until that works.
+    ///
+    /// @return when each had written, counted from `sinceNanos`, for whoever reads the test's output
+    String write(String value, long sinceNanos) {
+        Map<String, Long> millis = new TreeMap<>();
+        Map<String, Callable<String>> writes = Map.of(
+                "jedis", () -> writeWithJedis(value),
+                "lettuce", () -> lettuce.async().set("lettuce", value).get(100, TimeUnit.MILLISECONDS));
+        for (String library : List.of("jedis", "lettuce")) {
+            await(() -> Objects.requireNonNull(writes.get(library)).call().equals("OK"));
+            millis.put(library, (System.nanoTime() - sinceNanos) / 1_000_000);
+        }
+        return millis + " ms";
+    }
+
+    private String writeWithJedis(String value) {
+        try (Jedis master = jedis.getResource()) {
+            return master.set("jedis", value);
+        }
+    }
+
+    @Override
+    public void close() {
+        jedis.close();
+        lettuce.close();
+        lettuceClient.shutdown(Duration.ZERO, Server.PATIENCE);
+    }
+}

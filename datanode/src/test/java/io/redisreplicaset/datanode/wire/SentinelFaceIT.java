@@ -1,0 +1,92 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.SentinelClients.PASSWORD;
+import static io.redisreplicaset.datanode.wire.SentinelClients.ask;
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.persistence.PeerServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The Sentinel ports of a set's members.
+final class SentinelFaceIT {
+    private final List<Integer> ports = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private void start(MemberSet set, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            ports.add(PeerServer.freePort());
+            set.add(
+                    folder,
+                    "--requirepass",
+                    PASSWORD,
+                    "--replicaset-sentinel-port",
+                    ports.getLast().toString(),
+                    "--replicaset-detection-timeout",
+                    "20000",
+                    "--replicaset-isolation-timeout",
+                    "20000");
+        }
+        set.elect(1, 0);
+        set.awaitSynced(0);
+        for (int port : ports) {
+            await(() -> ask(port, "INFO", "sentinel")
+                    .contains("status=ok,address=" + set.node(0).address()));
+        }
+    }
+
+    @Test
+    void jedis_and_lettuce_follow_a_killed_master() throws IOException {
+        try (MemberSet set = MemberSet.start(folder, 0)) {
+            start(set, 3);
+            List<String> voters = set.voters();
+            try (SentinelClients clients = new SentinelClients("kv", ports)) {
+                clients.write("before", 0);
+                set.node(1).await("offset", set.node(0).status("offset"));
+
+                long killed = System.nanoTime();
+                set.node(0).process().killAtOnce();
+                set.node(1).fence(2, MemberSet.COORDINATOR);
+                set.node(2).fence(2, MemberSet.COORDINATOR);
+                assertThat(ask(ports.get(2), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
+                        .isEmpty();
+                set.node(1).promote(2, MemberSet.COORDINATOR, 2, voters);
+                set.node(2).follow(2, set.node(1));
+
+                System.out.println("From the kill to a write, with the face: " + clients.write("after", killed));
+            }
+            assertThat(ask(set.node(1).port(), "MGET", "jedis", "lettuce")).isEqualTo("[after, after]");
+        }
+    }
+
+    @Test
+    void a_subscriber_of_a_deposed_master_hears_of_the_successor_and_of_no_forgery() throws IOException {
+        try (MemberSet set = MemberSet.start(folder, 0)) {
+            start(set, 2);
+            try (Wire wire = new Wire(ports.getFirst())) {
+                assertThat(wire.say("SENTINEL", "MASTERS")).contains("NOAUTH");
+                wire.say("AUTH", PASSWORD);
+                assertThat(wire.say("GET", "key")).contains("unknown command");
+                assertThat(wire.say("SENTINEL", "IS-MASTER-DOWN-BY-ADDR", "127.0.0.1", "1", "1", "*"))
+                        .contains("only tells");
+                wire.say("SUBSCRIBE", "+switch-master");
+                assertThat(ask(set.node(0).port(), "PUBLISH", "+switch-master", "forged"))
+                        .isEqualTo("0");
+                set.node(1).await("offset", set.node(0).status("offset"));
+
+                set.elect(2, 1);
+
+                assertThat(wire.read().asText())
+                        .endsWith("kv 127.0.0.1 " + set.node(0).port() + " 127.0.0.1 "
+                                + set.node(1).port() + "]");
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.SentinelClients.PASSWORD;
+import static io.redisreplicaset.datanode.wire.SentinelClients.ask;
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Sentinels as processes.
+final class SentinelIT {
+    private final List<Server> started = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void end() {
+        started.forEach(Server::close);
+    }
+
+    private Server server(String name, String... more) throws IOException {
+        String[] directives = Stream.concat(
+                        Stream.of("--requirepass", PASSWORD, "--masterauth", PASSWORD), Stream.of(more))
+                .toArray(String[]::new);
+        started.add(Program.NODE.start(folder, name, directives));
+        return started.getLast();
+    }
+
+    private Server sentinel(String name, String text) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), "requirepass " + PASSWORD + "\n" + text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        started.add(NodeProcess.serving(Wish.in(folder, "--sentinel").withConfigFile(file)));
+        return started.getLast();
+    }
+
+    @Test
+    void jedis_lettuce_and_a_script_follow_a_killed_master() throws IOException {
+        Server master = server("master");
+        Server replica = server("replica", "--slaveof", "127.0.0.1 " + master.port());
+        Path script = Files.writeString(folder.resolve("tell"), "#!/bin/sh\necho \"$@\" >>told\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        int port = sentinel("sentinel.conf", """
+                sentinel monitor m 127.0.0.1 %d 1
+                sentinel auth-pass m foobared
+                sentinel client-reconfig-script m tell
+                """.formatted(master.port())).port();
+        ask(port, "SENTINEL", "DEBUG", "tilt-trigger", "600000", "tilt-period", "1");
+        await(() -> ask(port, "SENTINEL", "REPLICAS", "m").contains("master-link-status, ok"));
+
+        try (SentinelClients clients = new SentinelClients("m", List.of(port))) {
+            clients.write("before", 0);
+            long killed = System.nanoTime();
+            master.killAtOnce();
+            ask(port, "SENTINEL", "SET", "m", "down-after-milliseconds", "1000", "failover-timeout", "5000");
+            System.out.println("From the kill to a write, with a Sentinel: " + clients.write("after", killed));
+        }
+
+        assertThat(ask(replica.port(), "MGET", "jedis", "lettuce")).isEqualTo("[after, after]");
+        String told = "m leader start 127.0.0.1 " + master.port() + " 127.0.0.1 " + replica.port() + "\n";
+        await(() -> Files.readString(folder.resolve("told")).equals(told));
+        Path file = folder.resolve("sentinel.conf");
+        assertThat(Files.readAllLines(file)).contains("sentinel monitor m 127.0.0.1 " + replica.port() + " 1");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void a_sentinel_has_users_and_leaves_the_data_in_its_folder_alone() throws IOException {
+        Path snapshot = Files.writeString(folder.resolve("dump.rdb"), "of a server");
+        Server sentinel = sentinel("sentinel.conf", "appendonly no\nuser app on >secret +sentinel|masters\n");
+
+        try (Wire wire = sentinel.wire()) {
+            assertThat(wire.say("SENTINEL", "MASTERS")).contains("NOAUTH");
+            wire.say("AUTH", "app", "secret");
+            assertThat(wire.say("SENTINEL", "MASTERS")).isEqualTo("[]");
+            assertThat(wire.say("SENTINEL", "RESET", "*")).contains("NOPERM");
+            assertThat(wire.say("HELLO", "3", "AUTH", "default", PASSWORD)).contains("mode, sentinel");
+            assertThat(wire.say("SET", "key", "value")).contains("unknown command");
+            assertThat(wire.say("COMMAND", "DOCS")).contains("sentinel|ckquorum");
+            wire.send("SHUTDOWN", "SAVE");
+            sentinel.awaitExit();
+        }
+
+        assertThat(snapshot).hasContent("of a server");
+        assertThat(folder.resolve("appendonlydir")).doesNotExist();
+    }
+}
