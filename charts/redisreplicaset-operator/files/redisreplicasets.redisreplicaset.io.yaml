@@ -1455,8 +1455,8 @@ spec:
         x-kubernetes-validations:
         - message: metadata.name is a DNS label of at most 50 characters that starts with a letter
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$')"
-        - message: "metadata.name does not end in -ro or -nodes: these are the names of Services"
-          rule: "!['-ro', '-nodes'].exists(e, self.metadata.name.endsWith(e))"
+        - message: "metadata.name does not end in -ro, -nodes or -sentinel: these are the names of Services"
+          rule: "!['-ro', '-nodes', '-sentinel'].exists(e, self.metadata.name.endsWith(e))"
     served: true
     storage: true
     subresources:

@@ -35,6 +35,8 @@ spec:
     - "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1"
     - "--replicaset-master-port"
     - "6378"
+    - "--replicaset-sentinel-port"
+    - "26379"
     - "--replicaset-name"
     - "sessions-0"
     - "--replicaset-password-file"
@@ -74,6 +76,9 @@ spec:
       protocol: "TCP"
     - containerPort: 6378
       name: "master"
+      protocol: "TCP"
+    - containerPort: 26379
+      name: "sentinel"
       protocol: "TCP"
     - containerPort: 9121
       name: "admin"
@@ -274,6 +279,36 @@ spec:
     port: 9121
     protocol: "TCP"
     targetPort: "admin"
+  publishNotReadyAddresses: true
+  selector:
+    redisreplicaset.io/set: "sessions"
+---
+apiVersion: "v1"
+kind: "Service"
+metadata:
+  labels:
+    app.kubernetes.io/name: "redisreplicaset"
+    app.kubernetes.io/instance: "sessions"
+    app.kubernetes.io/component: "data-node"
+    app.kubernetes.io/part-of: "redisreplicaset"
+    app.kubernetes.io/managed-by: "redisreplicaset-operator"
+    redisreplicaset.io/set: "sessions"
+  name: "sessions-sentinel"
+  namespace: "shop"
+  ownerReferences:
+  - apiVersion: "redisreplicaset.io/v1alpha1"
+    kind: "RedisReplicaSet"
+    blockOwnerDeletion: true
+    controller: true
+    name: "sessions"
+    uid: "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1"
+spec:
+  clusterIP: "None"
+  ports:
+  - name: "sentinel"
+    port: 26379
+    protocol: "TCP"
+    targetPort: "sentinel"
   publishNotReadyAddresses: true
   selector:
     redisreplicaset.io/set: "sessions"

@@ -58,4 +58,5 @@
 - {case: a name with a dot, field: metadata.name, name: my.cache, spec: {}}
 - {case: a name too long, field: metadata.name, name: a23456789012345678901234567890123456789012345678901, spec: {}}
 - {case: a name that is another set's Service, field: metadata.name, name: cache-ro, spec: {}}
+- {case: a name that is another set's Sentinel, field: metadata.name, name: cache-sentinel, spec: {}}
 - {case: a name that is another set's nodes, field: metadata.name, name: cache-nodes, spec: {}}

@@ -30,7 +30,7 @@ import java.io.Serial;
         message = "metadata.name is a DNS label of at most 50 characters that starts with a letter")
 @ValidationRule(
         value = "!" + SetName.RESERVED_ENDINGS + ".exists(e, self.metadata.name.endsWith(e))",
-        message = "metadata.name does not end in -ro or -nodes: these are the names of Services")
+        message = "metadata.name does not end in -ro, -nodes or -sentinel: these are the names of Services")
 @AdditionalPrinterColumn(name = "REPLICAS", jsonPath = ".spec.replicas", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
         name = "READY",

@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 
 /// What a set may be called, so that the names of its objects are valid and clash with those of no other set.
 final class SetName {
-    /// A Service's name is a DNS label that starts with a letter; fifty characters leave room for `-nodes` and
+    /// A Service's name is a DNS label that starts with a letter; fifty characters leave room for `-sentinel` and
     /// ordinals.
     static final String REGEX = "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$";
 
     /// The set `cache` has a Service `cache-ro`; so would a set of that name.
-    static final String RESERVED_ENDINGS = "['-ro', '-nodes']";
+    static final String RESERVED_ENDINGS = "['-ro', '-nodes', '-sentinel']";
 
     private static final Pattern NAME = Pattern.compile(REGEX);
     private static final List<String> RESERVED = CelList.strings(RESERVED_ENDINGS);

@@ -60,7 +60,7 @@ public final class SpecRules {
         if (SetName.isReserved(name)) {
             return List.of(new Problem(
                     "metadata.name",
-                    "a name that does not end in -ro or -nodes: these are the names of Services",
+                    "a name that does not end in -ro, -nodes or -sentinel: these are the names of Services",
                     name));
         }
         return List.of();

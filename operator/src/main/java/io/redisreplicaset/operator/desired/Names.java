@@ -47,6 +47,11 @@ public final class Names {
         return set + "-nodes";
     }
 
+    /// The headless Service for clients that ask a Sentinel.
+    public static String sentinelService(String set) {
+        return set + "-sentinel";
+    }
+
     public static String generatedSecret(String set) {
         return set + "-auth";
     }

@@ -38,7 +38,13 @@ public final class NodeCommand {
     /// @param passwordFile holds what the node lets itself be steered by
     /// @param keepsData the folder is still there when the node starts again elsewhere
     public record Place(
-            int port, int masterPort, int adminPort, String dataDirectory, String passwordFile, boolean keepsData) {}
+            int port,
+            int masterPort,
+            int sentinelPort,
+            int adminPort,
+            String dataDirectory,
+            String passwordFile,
+            boolean keepsData) {}
 
     public static List<String> arguments(RedisReplicaSet set, int ordinal) {
         boolean keepsData = set.getSpec().persistence().enabled();
@@ -48,6 +54,7 @@ public final class NodeCommand {
                 new Place(
                         NodePorts.REDIS,
                         NodePorts.MASTER,
+                        NodePorts.SENTINEL,
                         NodePorts.ADMIN,
                         DATA_DIRECTORY,
                         SET_PASSWORD_DIRECTORY + "/" + NodeContainer.PASSWORD_PATH,
@@ -63,6 +70,7 @@ public final class NodeCommand {
         add(arguments, "admin-port", String.valueOf(place.adminPort()));
         add(arguments, "replicaset-id", SetIdentity.of(set));
         add(arguments, "replicaset-master-port", String.valueOf(place.masterPort()));
+        add(arguments, "replicaset-sentinel-port", String.valueOf(place.sentinelPort()));
         add(arguments, "replicaset-name", Names.node(set.getMetadata().getName(), ordinal));
         add(arguments, "replicaset-password-file", place.passwordFile());
         add(arguments, "replicaset-durability", spec.durability().directive());

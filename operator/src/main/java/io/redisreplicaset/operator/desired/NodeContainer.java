@@ -59,6 +59,7 @@ public final class NodeContainer {
                 .withPorts(
                         port(NodePorts.REDIS_NAME, NodePorts.REDIS),
                         port(NodePorts.MASTER_NAME, NodePorts.MASTER),
+                        port(NodePorts.SENTINEL_NAME, NodePorts.SENTINEL),
                         port(NodePorts.ADMIN_NAME, NodePorts.ADMIN))
                 .withResources(resources(spec.resources()))
                 .withSecurityContext(security())

@@ -10,6 +10,11 @@ public final class NodePorts {
 
     public static final int MASTER = 6378;
 
+    /// For clients that ask a Sentinel who is master: every node answers as one.
+    public static final String SENTINEL_NAME = "sentinel";
+
+    public static final int SENTINEL = 26379;
+
     /// Health and metrics, on a port that a flood of clients cannot block.
     public static final String ADMIN_NAME = "admin";
 

@@ -15,7 +15,7 @@ public final class NodeServices {
     private NodeServices() {}
 
     public static List<Service> all(RedisReplicaSet set) {
-        return List.of(master(set), replicas(set), nodes(set));
+        return List.of(master(set), replicas(set), nodes(set), sentinel(set));
     }
 
     /// Leads to where its EndpointSlice says ([MasterSlice]): without a selector the operator writes that one itself.
@@ -32,15 +32,32 @@ public final class NodeServices {
 
     /// Gives each node a DNS name, from its start on: nodes look for one another before any of them is ready.
     static Service nodes(RedisReplicaSet set) {
+        return headless(
+                set,
+                Names.nodesService(set.getMetadata().getName()),
+                port(NodePorts.REDIS_NAME, NodePorts.REDIS),
+                port(NodePorts.ADMIN_NAME, NodePorts.ADMIN));
+    }
+
+    /// Names every node, ready or not: clients ask most when replicas have just lost their master. It is headless, so
+    /// that the proxies have nothing to do for it: they carry out one change a second, which must be the master's.
+    static Service sentinel(RedisReplicaSet set) {
+        return headless(
+                set,
+                Names.sentinelService(set.getMetadata().getName()),
+                port(NodePorts.SENTINEL_NAME, NodePorts.SENTINEL));
+    }
+
+    private static Service headless(RedisReplicaSet set, String serviceName, ServicePort... ports) {
         String name = set.getMetadata().getName();
         return new ServiceBuilder()
-                .withMetadata(Metadata.owned(set, Names.nodesService(name), Labels.ofSet(name))
-                        .build())
+                .withMetadata(
+                        Metadata.owned(set, serviceName, Labels.ofSet(name)).build())
                 .withNewSpec()
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
                 .withSelector(Labels.selector(name))
-                .withPorts(port(NodePorts.REDIS_NAME, NodePorts.REDIS), port(NodePorts.ADMIN_NAME, NodePorts.ADMIN))
+                .withPorts(ports)
                 .endSpec()
                 .build();
     }

@@ -7,7 +7,7 @@
 /// |---|---|
 /// | [NodePods] | Pod `<set>-<n>`; [NodeCommand] is its command line, [PodRevision] says when it must be replaced |
 /// | [NodeVolumes] | PersistentVolumeClaim `data-<set>-<n>`; [SetIdentity] says whose data is on it |
-/// | [NodeServices] | Services `<set>` (the master), `<set>-ro` (the replicas), `<set>-nodes` (every node by name) |
+/// | [NodeServices] | Services `<set>` (master), `<set>-ro` (replicas), `<set>-nodes` (by name), `<set>-sentinel` |
 /// | [MasterSlice] | EndpointSlice of the master's Service, which the operator writes itself |
 /// | [NodeSecret] | Secret `<set>-auth`, where the user named none |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |

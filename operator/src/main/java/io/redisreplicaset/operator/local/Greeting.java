@@ -11,6 +11,7 @@ final class Greeting {
         return List.of(
                 "Set " + name + ": port " + options.masterPort() + " leads to the master, " + options.replicaPort()
                         + " to the replicas, nodes from " + options.firstNodePort() + ".",
+                "Each node also answers as a Sentinel, from port " + options.sentinelPort(0) + ".",
                 "Data and logs: " + folder,
                 "",
                 "Try, in another terminal:",

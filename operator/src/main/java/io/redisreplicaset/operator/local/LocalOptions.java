@@ -15,8 +15,15 @@ public record LocalOptions(
     /// A node's probes and metrics are so far above its own port.
     static final int ADMIN_OFFSET = 100;
 
+    /// Its port for clients that ask a Sentinel is so far above.
+    static final int SENTINEL_OFFSET = 50;
+
     int nodePort(int ordinal) {
         return firstNodePort + ordinal;
+    }
+
+    int sentinelPort(int ordinal) {
+        return nodePort(ordinal) + SENTINEL_OFFSET;
     }
 
     int adminPort(int ordinal) {

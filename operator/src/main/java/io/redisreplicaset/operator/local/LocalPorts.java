@@ -56,6 +56,10 @@ final class LocalPorts {
             throw new LocalProblem("--port and --replica-port are both " + options.masterPort());
         }
         for (int front : List.of(options.masterPort(), options.replicaPort())) {
+            if (front >= options.sentinelPort(0) && front <= options.sentinelPort(Bounds.MAX_REPLICAS - 1)) {
+                throw new LocalProblem(
+                        "--node-port " + options.firstNodePort() + ": " + front + " is a node's Sentinel port");
+            }
             boolean isANodes = (front >= options.firstNodePort() && front <= lastNode)
                     || (front >= options.adminPort(0) && front <= lastProbe);
             if (isANodes) {
@@ -112,7 +116,8 @@ final class LocalPorts {
     private List<Integer> taken(int replicas) {
         List<Integer> taken = new ArrayList<>();
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
-            for (int port : List.of(options.nodePort(ordinal), options.adminPort(ordinal))) {
+            for (int port :
+                    List.of(options.nodePort(ordinal), options.sentinelPort(ordinal), options.adminPort(ordinal))) {
                 if (isTaken(port)) {
                     taken.add(port);
                 }
@@ -134,7 +139,7 @@ final class LocalPorts {
     /// Whoever answers first tells for all: the ports are next to each other.
     private Holder holder(List<Integer> taken, Owner owner) {
         return taken.stream()
-                .filter(port -> port < options.adminPort(0))
+                .filter(port -> port < options.sentinelPort(0))
                 .map(port -> holder(port, owner))
                 .filter(holder -> holder != Holder.UNKNOWN)
                 .findFirst()

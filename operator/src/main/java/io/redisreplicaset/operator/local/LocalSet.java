@@ -324,6 +324,7 @@ final class LocalSet implements SetRuntime {
                 new NodeCommand.Place(
                         options.nodePort(ordinal),
                         NO_MASTER_PORT,
+                        options.sentinelPort(ordinal),
                         options.adminPort(ordinal),
                         folder.disk(node).toString(),
                         folder.passwordFile().toString(),

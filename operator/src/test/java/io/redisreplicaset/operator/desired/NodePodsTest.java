@@ -78,6 +78,8 @@ final class NodePodsTest {
                         "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1",
                         "--replicaset-master-port",
                         "6378",
+                        "--replicaset-sentinel-port",
+                        "26379",
                         "--replicaset-name",
                         "cache-0",
                         "--replicaset-password-file",

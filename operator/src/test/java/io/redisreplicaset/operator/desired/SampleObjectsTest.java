@@ -39,7 +39,8 @@ final class SampleObjectsTest {
 
     static Stream<Path> samples() throws IOException {
         try (Stream<Path> files = Files.list(CommittedFile.repository().resolve("config/samples"))) {
-            List<Path> found = files.filter(file -> !file.endsWith("kustomization.yaml"))
+            List<Path> found = files.filter(Files::isRegularFile)
+                    .filter(file -> !file.endsWith("kustomization.yaml"))
                     .sorted()
                     .toList();
             assertThat(found).hasSizeGreaterThanOrEqualTo(4);

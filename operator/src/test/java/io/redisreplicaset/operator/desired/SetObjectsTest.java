@@ -92,7 +92,7 @@ final class SetObjectsTest {
         var objects = SampleObjectsTest.objects(set, NodeRole.MASTER, 0);
         objects.add(NodeSecret.holding(set, NodeSecret.reference(set), NodeSecret.draw(new Random(1))));
 
-        assertThat(objects).hasSize(7).allSatisfy((HasMetadata object) -> {
+        assertThat(objects).hasSize(8).allSatisfy((HasMetadata object) -> {
             assertThat(object.getMetadata().getNamespace()).isEqualTo("shop");
             assertThat(object.getMetadata().getLabels())
                     .containsEntry("app.kubernetes.io/name", "redisreplicaset")

@@ -14,6 +14,7 @@ final class GreetingTest {
         assertThat(String.join("\n", Greeting.lines(options, "cache", Path.of("/home/me/local-data/cache"))))
                 .isEqualTo("""
                         Set cache: port 7000 leads to the master, 7001 to the replicas, nodes from 7010.
+                        Each node also answers as a Sentinel, from port 7060.
                         Data and logs: /home/me/local-data/cache
 
                         Try, in another terminal:

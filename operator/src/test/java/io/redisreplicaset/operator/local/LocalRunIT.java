@@ -15,12 +15,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +59,19 @@ final class LocalRunIT {
             assertThat(NodeTalk.ask(set.replicaPort(), "GET", "greeting")).isEqualTo("hello");
         }
         assertThat(NodeTalk.ask(set.replicaPort(), "SET", "greeting", "no")).startsWith("-READONLY");
+    }
+
+    @Test
+    void each_node_tells_as_a_sentinel_who_is_master() throws IOException {
+        String master = NodeTalk.ask(set.port(), "INFO", "server").replaceAll("(?s).*tcp_port:(\\d+).*", "$1");
+
+        for (int ordinal = 0; ordinal < 3; ordinal++) {
+            int port = set.nodePort("cache-" + ordinal) + LocalOptions.SENTINEL_OFFSET;
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(NodeTalk.ask(port, "INFO", "sentinel"))
+                            .contains("name=cache,status=ok,address=127.0.0.1:" + master + ","));
+        }
     }
 
     @Test
