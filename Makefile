@@ -14,6 +14,10 @@ help: ## Print the targets.
 run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: port 7000 leads to its master (ARGS=--help: options).
 	@trap : INT; operator/target/dist/bin/rrs local config/samples/cache.yaml $(ARGS) || [ $$? -eq 130 ] # 130: Ctrl-C, the way to end it
 
+.PHONY: sentinel-demo
+sentinel-demo: $(BUILT) ## Start a master, two replicas and three Sentinels, kill the master, and show the events as they come.
+	@config/samples/compose-style/demo $(ARGS)
+
 .PHONY: build
 build: ## Build both modules and the two launchers, without tests.
 	@config/jdk25 >/dev/null
@@ -60,6 +64,7 @@ cluster-down: ## Stop it, and take its containers and its data away.
 .PHONY: compat
 compat: build ## Run the test suite of Redis 7.0.15 itself (its files that can pass) against the node.
 	@config/compat/run
+	@config/compat/run sentinel
 
 .PHONY: fuzz
 fuzz: build ## Compare the node with redis-server: the same random commands to both (ARGS=--help: options).
@@ -68,6 +73,7 @@ fuzz: build ## Compare the node with redis-server: the same random commands to b
 .PHONY: clients
 clients: build ## Take redis-py, ioredis and go-redis on a tour of the node: every data type, and all that they can do.
 	@config/clients/run
+	@config/clients/follow
 
 .PHONY: bench
 bench: build ## Measure the node against redis-server in the same run, some ten minutes (ARGS=--help: options).
@@ -80,6 +86,10 @@ bench-parts: $(BUILT) ## Measure parser, table, tree and dispatch by themselves 
 .PHONY: bench-failover
 bench-failover: build ## Measure the failover against Sentinel, in the same run.
 	@config/bench/failover $(ARGS)
+
+.PHONY: bench-sentinel
+bench-sentinel: build ## Measure our Sentinel against redis-sentinel: failovers, and 100 masters (ARGS=--help: options).
+	@config/bench/sentinel $(ARGS)
 
 .PHONY: torture
 torture: build ## Torment sets with faults under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).

@@ -1,0 +1,70 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What guides to Redis's replication tell their readers to do.
+final class RecipesIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void the_demo_of_the_recipe_fails_over_and_takes_the_old_master_back() throws IOException, InterruptedException {
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0, "no python3");
+        Process demo = new ProcessBuilder("../config/samples/compose-style/demo", "--free-ports")
+                .redirectErrorStream(true)
+                .start();
+
+        String shown = new String(demo.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(demo.waitFor()).as(shown).isZero();
+        assertThat(shown)
+                .containsSubsequence("+sdown master", "+odown", "+elected-leader", "+promoted-slave", "+switch-master")
+                .contains("+convert-to-slave", "its greeting is hello");
+    }
+
+    @Test
+    void a_file_of_the_days_of_slaves_starts_a_daemon_whose_files_lie_in_its_dir() throws IOException {
+        Path file = Files.writeString(folder.resolve("redis.conf"), """
+                daemonize yes
+                supervised no
+                pidfile redis.pid
+                logfile redis.log
+                maxmemory 200m
+                slave-serve-stale-data yes
+                slave-read-only yes
+                slave-priority 7
+                slave-lazy-flush no
+                repl-ping-slave-period 10
+                min-slaves-max-lag 10
+                lua-time-limit 5000
+                hash-max-ziplist-entries 512
+                list-max-ziplist-size -2
+                client-output-buffer-limit slave 256mb 64mb 60
+                """);
+        Wish wish = Wish.in(folder).withConfigFile(file);
+
+        try (NodeProcess first = NodeProcess.started(wish)) {
+            assertThat(first.exitCode()).as(first.log()).isZero();
+            ProcessHandle daemon = ProcessHandle.of(Long.parseLong(
+                            Files.readString(folder.resolve("redis.pid")).strip()))
+                    .orElseThrow();
+            try {
+                assertThat(first.info("maxmemory")).isEqualTo("200000000");
+                assertThat(folder.resolve("redis.log")).content().contains("Ready to accept");
+            } finally {
+                daemon.destroyForcibly();
+            }
+        }
+    }
+}
