@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import java.io.IOException;
 import java.util.List;
@@ -52,12 +53,16 @@ public final class DataNodeMain {
         DataNode node;
         try {
             line = CommandLine.parse(arguments);
+            if (line.settings().isOn(Directives.DAEMONIZE) && !Daemon.isThisProcess()) {
+                return Daemon.start(arguments) ? 0 : START_FAILED;
+            }
             PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());
             node = DataNode.open(line);
         } catch (ConfigException | IOException | IllegalArgumentException | MemoryRefusedException refused) {
             System.err.println("rrs-node: " + refused.getMessage());
             return START_FAILED;
         }
+        Daemon.started();
         return exitCode(node::run, node::die);
     }
 

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.server;
 
-import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.NodeLog;
@@ -14,11 +13,7 @@ import java.nio.file.Path;
 /// @param pidFile empty path for none
 record ProcessFiles(Path folder, Path pidFile) {
     /// @throws IOException the data folder is not there, or can't be written
-    /// @throws ConfigException something is asked for that this server does not do
-    static ProcessFiles prepare(Settings settings) throws IOException, ConfigException {
-        if (settings.isOn(Directives.DAEMONIZE)) {
-            throw new ConfigException("daemonize yes: this server runs in the foreground; let a supervisor start it");
-        }
+    static ProcessFiles prepare(Settings settings) throws IOException {
         Path folder = Path.of(settings.get(Directives.DIR)).toAbsolutePath().normalize();
         if (!Files.isDirectory(folder)) {
             throw new IOException("Can't use dir '" + folder + "': no such folder");

@@ -21,6 +21,7 @@
 /// |---|---|
 /// | `Signals`, `StdinWatch`, `Exit` | SIGTERM and SIGINT; ends the node with its supervisor; the way out |
 /// | `SystemClock`, `SystemMemory` | the machine's clocks; what memory there is for this process |
+/// | `Daemon` | `daemonize` |
 /// | `OomScore` | `oom-score-adj` |
 ///
 /// | who looks at it | duty |

@@ -1,0 +1,31 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `daemonize yes`.
+final class DaemonIT {
+    @Test
+    void the_command_returns_when_the_node_listens_or_tells_why_it_does_not(@TempDir Path folder) throws IOException {
+        Path pidFile = folder.resolve("node.pid");
+        Wish wish = Wish.in(folder, "--daemonize", "yes", "--pidfile", pidFile.toString(), "--save", "");
+        try (NodeProcess first = NodeProcess.started(wish)) {
+            assertThat(first.exitCode()).isZero();
+            long pid = Long.parseLong(Files.readString(pidFile).strip());
+            try (NodeProcess second = NodeProcess.started(wish.atPort(first.port()))) {
+                assertThat(first.info("process_id")).isEqualTo(Long.toString(pid));
+                assertThat(second.exitCode()).isOne();
+                assertThat(second.log()).contains("Address already in use");
+            } finally {
+                ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+}
