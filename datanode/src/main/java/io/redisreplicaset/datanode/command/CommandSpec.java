@@ -135,8 +135,8 @@ public final class CommandSpec {
 
     /// Tells the position of each key in a request.
     public void findKeys(Request request, IntConsumer found) {
-        for (KeySpec some : keys) {
-            some.find(request, found);
+        for (int i = 0; i < keys.size(); i++) {
+            keys.get(i).find(request, found);
         }
     }
 

@@ -55,6 +55,7 @@ public final class Engine implements NodeControl {
     private final InfoReport info;
     private final MemoryUpkeep upkeep;
     private final TurnTimer turn;
+    private final LookAhead lookAhead;
     private long nextTickNanos;
     private boolean pausesTicks;
     private boolean wantsSample;
@@ -85,6 +86,7 @@ public final class Engine implements NodeControl {
         this.replies = newReplies();
         this.parts = parts;
         this.upkeep = new MemoryUpkeep(core);
+        this.lookAhead = new LookAhead(core.keyspace(), commands);
         this.turn = new TurnTimer(core.clock(), core.stats());
         this.limit = new ConnectionLimit(core, parts.membership().isMember());
         this.monitors = new Monitors(core.clients());
@@ -192,7 +194,7 @@ public final class Engine implements NodeControl {
 
     /// Looks at requests that will run soon: see [LookAhead#look].
     public int lookAhead(Client client, byte[] buffer, int from, int to) {
-        return core.lookAhead().look(client, buffer, from, to);
+        return lookAhead.look(client, buffer, from, to);
     }
 
     /// Runs one request. Behind it the client may be parked or closing: then no more of it may be run.

@@ -50,7 +50,6 @@ public final class EngineCore {
     private final OutputRoom outputRoom;
     private final Functions functions;
     private final LoadProgress loadProgress = new LoadProgress();
-    private final LookAhead lookAhead;
     private final String runId;
     private final long startedMillis;
     private boolean isLoading;
@@ -74,7 +73,6 @@ public final class EngineCore {
                 memory, new KeyHash(random.nextLong(), random.nextLong()), new SplittableRandom(clock.nanos()), (int)
                         settings.whole(Directives.DATABASES));
         keyspace.access().now(clock.unixMillis());
-        this.lookAhead = new LookAhead(keyspace);
         this.stream = new ReplicationStream(allocator, settings.whole(Directives.REPL_BACKLOG_BYTES));
         this.propagation = new Propagation(stream);
         this.memoryUse = new MemoryUse(settings, memory, stream, clients);
@@ -115,11 +113,6 @@ public final class EngineCore {
 
     public Keyspace keyspace() {
         return keyspace;
-    }
-
-    /// For whoever has several requests at once.
-    public LookAhead lookAhead() {
-        return lookAhead;
     }
 
     /// How much memory is used, and how much may be.

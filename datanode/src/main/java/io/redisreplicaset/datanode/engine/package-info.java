@@ -30,7 +30,7 @@
 /// | [Dispatcher] | from a request to its reply |
 /// | `CommandLookup` | which command a request names |
 /// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
-/// | [LookAhead] | fetches the keys of pipelined requests before they run |
+/// | `LookAhead` | fetches the keys of pipelined requests before they run |
 /// | [Admission], [Circumstances], [DataGate] | whether a command may run, as this node is now |
 /// | [ConnectionLimit] | `maxclients`, and the places that are kept for the set |
 /// | [PauseGate], `ParkedClients` | which requests wait, and what becomes of those that do |

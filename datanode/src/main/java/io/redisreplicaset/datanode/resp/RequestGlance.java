@@ -1,22 +1,25 @@
 package io.redisreplicaset.datanode.resp;
 
-/// Finds the first argument behind the name of a command, for who wants to know early which keys are coming. It
-/// only looks at requests that are whole and plain, and leaves all judgement to [RequestParser].
+/// Finds the arguments of requests that have not had their turn, to know early which keys are coming. It only looks at
+/// requests that are whole and plain, and leaves all judgement to [RequestParser].
 public final class RequestGlance {
     private static final int LINE_END = 2;
     private static final int MOST_DIGITS = 9;
 
-    private int at;
-    private int offset;
-    private int length;
+    private static final int MOST_ARGUMENTS = 256;
+    private static final byte[] NOTHING = {};
 
-    /// Where the argument begins.
-    public int offset() {
-        return offset;
+    private final Request request = new Request();
+    private int at;
+
+    /// The request that was looked at last; of a very long one the beginning.
+    public Request request() {
+        return request;
     }
 
-    public int length() {
-        return length;
+    /// Lets go of the buffer, which may be a large one.
+    public void forget() {
+        request.begin(NOTHING);
     }
 
     /// Looks at the request that begins at `from`.
@@ -25,19 +28,18 @@ public final class RequestGlance {
     public int next(byte[] buffer, int from, int to) {
         at = from;
         int count = number(buffer, to, '*');
-        length = 0;
+        request.begin(buffer);
         for (int argument = 0; argument < count; argument++) {
             int bytes = number(buffer, to, '$');
             if (bytes < 0 || to - at < bytes + LINE_END) {
                 return -1;
             }
-            if (argument == 1) {
-                offset = at;
-                length = bytes;
+            if (argument < MOST_ARGUMENTS) {
+                request.add(at, bytes);
             }
             at += bytes + LINE_END;
         }
-        return count < 0 ? -1 : at;
+        return count <= 0 ? -1 : at;
     }
 
     /// The number of a line that begins with a sign, -1 where there is none.

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LookAheadTest {
     private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
@@ -13,7 +17,7 @@ final class LookAheadTest {
     private final RespWriter requests = new RespWriter();
 
     private int look(int from) {
-        return node.core.lookAhead().look(client.client(), requests.buffer(), from, requests.length());
+        return node.engine.lookAhead(client.client(), requests.buffer(), from, requests.length());
     }
 
     @Test
@@ -51,5 +55,19 @@ final class LookAheadTest {
     @Test
     void looks_at_nothing_where_the_data_is_in_the_cache_anyway() {
         assertThat(fetchedAmong(100)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EXISTS a b c", "MSET a d b d c d", "EVAL d 3 a b c d", "XREAD STREAMS a b c d d d"})
+    void knows_the_keys_of_a_command_wherever_they_stand(String command) {
+        client.send("DEBUG POPULATE 20000");
+        List.of("a", "b", "c", "d").forEach(key -> client.send("RPUSH " + key + " element"));
+        requests.request(Stream.of(command.split(" ")).map(Ascii::bytes).toArray(byte[][]::new));
+
+        look(0);
+
+        assertThat(((CheckedMemory) node.core.keyspace().memory()).lastTouched())
+                .hasSize(3)
+                .doesNotHaveDuplicates();
     }
 }

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +13,7 @@ final class RequestGlanceTest {
     private final RequestGlance glance = new RequestGlance();
 
     @Test
-    void sees_the_first_argument_of_each_request_that_the_parser_finds() {
+    void sees_the_arguments_of_each_request_that_the_parser_finds() {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         RespWriter requests = new RespWriter();
@@ -32,11 +32,12 @@ final class RequestGlanceTest {
             int next = glance.next(requests.buffer(), at, requests.length());
             at += parser.consumed();
             assertThat(next).as("seed %s", seed).isEqualTo(at);
-            byte[] wanted = parser.request().count() > 1 ? parser.request().bytes(1) : new byte[0];
-            assertThat(Arrays.copyOfRange(requests.buffer(), glance.offset(), glance.offset() + glance.length()))
-                    .as("seed %s", seed)
-                    .isEqualTo(wanted);
+            assertThat(words(glance.request())).as("seed %s", seed).isDeepEqualTo(words(parser.request()));
         }
+    }
+
+    private static byte[][] words(Request request) {
+        return IntStream.range(0, request.count()).mapToObj(request::bytes).toArray(byte[][]::new);
     }
 
     @ParameterizedTest
