@@ -37,6 +37,7 @@ public final class Directives {
             memory("client-query-buffer-limit", GB, MB, 2 * GB - 1024, Change.LIVE);
     public static final Directive<OutputLimits> OUTPUT_LIMITS =
             add("client-output-buffer-limit", null, new OutputLimits.Type(), OutputLimits.DEFAULT, Change.LIVE);
+    public static final Directive<Long> IO_THREADS = whole("io-threads", 1, 1, 128, Change.START);
     public static final Directive<String> TRANSPORT =
             choice("transport", "auto", Change.START, "auto", "epoll", "io_uring", "nio");
 

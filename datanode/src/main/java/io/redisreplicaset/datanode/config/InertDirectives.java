@@ -36,8 +36,7 @@ final class InertDirectives {
         yesNo("crash-memcheck-enabled", true);
         yesNo("use-exit-on-panic", false);
         yesNo("dynamic-hz", true);
-        whole("io-threads", 1, 1, 128);
-        yesNo("io-threads-do-reads", false);
+        granted("io-threads-do-reads", null, false);
         choice("cluster-enabled", "no", "no");
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(

@@ -63,9 +63,7 @@ public final class InfoReport {
             "active_defrag_key_hits",
             "active_defrag_key_misses",
             "total_active_defrag_time",
-            "current_active_defrag_time",
-            "io_threaded_reads_processed",
-            "io_threaded_writes_processed");
+            "current_active_defrag_time");
 
     /// The clock for the use of keys has so many bits.
     private static final int LRU_CLOCK = (1 << 24) - 1;
@@ -183,7 +181,7 @@ public final class InfoReport {
                 .add("hz", core.settings().whole(Directives.HZ))
                 .add("configured_hz", core.settings().whole(Directives.HZ))
                 .add("lru_clock", core.clock().unixMillis() / 1000 & LRU_CLOCK)
-                .add("io_threads_active", 0);
+                .add("io_threads_active", hasIoThreads() ? 1 : 0);
     }
 
     private void clients(Lines lines) {
@@ -261,6 +259,8 @@ public final class InfoReport {
                 .add("unexpected_error_replies", stats.unexpectedErrorReplies)
                 .add("total_reads_processed", stats.readsProcessed)
                 .add("total_writes_processed", stats.writesProcessed)
+                .add("io_threaded_reads_processed", hasIoThreads() ? stats.readsProcessed : 0)
+                .add("io_threaded_writes_processed", hasIoThreads() ? stats.writesProcessed : 0)
                 .add("eventloop_longest_turn_usec", stats.longestTurnNanos / 1000)
                 .add("held_replies", core.replyGate().heldReplies());
         ALWAYS_ZERO.forEach(name -> lines.add(name, 0));
@@ -349,5 +349,9 @@ public final class InfoReport {
             }
         }
         return count == 0 ? 0 : total / count;
+    }
+
+    private boolean hasIoThreads() {
+        return core.settings().whole(Directives.IO_THREADS) > 1;
     }
 }

@@ -227,6 +227,7 @@ final class DataNode {
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         loading.begin(isMaster, new AfterLoad(replication.restoring()));
         loop.run(engine);
+        listeners.flush();
         listeners.close();
         admin.close();
         // Whoever was writing a snapshot has no time left to remove it.

@@ -5,7 +5,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.redisreplicaset.datanode.command.Client;
@@ -45,7 +44,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isClosing;
-    private boolean requestsHaveEnded;
+    private boolean isPassedOn;
+    private boolean isOnIoThread;
     private String remoteAddress = "?:0";
     private String localAddress = "?:0";
     private boolean isLoopback;
@@ -59,6 +59,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
+        isOnIoThread = !ctx.executor().inEventLoop();
         Addresses addresses = Addresses.of(ctx.channel());
         remoteAddress = addresses.remote();
         localAddress = addresses.local();
@@ -84,11 +85,11 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             if (pendingLength == 0 && count <= owner.scratch().length) {
                 byte[] scratch = owner.scratch();
                 bytes.readBytes(scratch, 0, count);
-                int used = client.isParked() ? 0 : runRequests(client, scratch, count);
+                int used = waits(client) ? 0 : runRequests(client, scratch, count);
                 keep(scratch, used, count);
             } else {
                 append(bytes, count);
-                if (!isClosing && !client.isParked()) {
+                if (!isClosing && !waits(client)) {
                     runPending(client);
                 }
             }
@@ -101,7 +102,24 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         isReading = false;
-        flush();
+        if (isOnIoThread) {
+            // The thread is woken once for all replies of the turn.
+            markUnflushed();
+        } else {
+            flush();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (client != null) {
+            engine.recount(client);
+        }
+    }
+
+    /// Bytes arrive although reading is off: those that were under way, and all that a client sent before it hung up.
+    private boolean waits(Client itsClient) {
+        return itsClient.isParked() || readSwitch.isOffFor(StopReason.LONG_SCRIPT);
     }
 
     /// Runs the requests in `buffer[0, to)`.
@@ -136,7 +154,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     private void runPending(Client itsClient) {
         int used = runRequests(itsClient, pending, pendingLength);
-        if (used > 0) {
+        // During a long script the connection may have gone, and its buffer with it.
+        if (used > 0 && client != null) {
             System.arraycopy(pending, used, pending, 0, pendingLength - used);
             pendingLength -= used;
         }
@@ -305,14 +324,17 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public void passedOn() {
-        channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        isPassedOn = true;
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            requestsHaveEnded = true;
+            readSwitch.end();
             flush();
+            if (!isPassedOn) {
+                close();
+            }
         }
     }
 
@@ -336,7 +358,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             return;
         }
         engine.recount(itsClient);
-        if (requestsHaveEnded && !itsClient.isParked() && itsClient.heldBytes() == 0) {
+        if (readSwitch.hasEnded() && !waits(itsClient) && itsClient.heldBytes() == 0) {
             closeAfterFlush();
         }
     }
@@ -369,8 +391,15 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void readMore(boolean wanted, StopReason why) {
         ChannelHandlerContext ctx = context;
-        if (ctx != null && !requestsHaveEnded) {
+        if (ctx != null) {
             readSwitch.turn(ctx.channel(), wanted, why);
+        }
+        if (wanted && why == StopReason.LONG_SCRIPT) {
+            owner.tasks().execute(() -> {
+                if (client != null && !client.isClosing() && !waits(client)) {
+                    resume();
+                }
+            });
         }
     }
 

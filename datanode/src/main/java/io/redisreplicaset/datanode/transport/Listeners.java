@@ -4,9 +4,10 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
@@ -30,12 +31,16 @@ import org.jspecify.annotations.Nullable;
 
 /// The sockets that clients connect to: `bind`, `port`, `replicaset-master-port`, `unixsocket`.
 public final class Listeners {
+    /// Left to itself, the epoll transport takes one.
+    private static final int ACCEPTS_A_TURN = 128;
+
     /// @param address as `bind` names it
     private record Place(String address, int port) {}
 
     private final Engine engine;
     private final OwnerLoop owner;
     private final Optional<MasterPort> masterPort;
+    private final @Nullable IoThreads ioThreads;
     private final Map<Place, Channel> channels = new HashMap<>();
     private @Nullable Channel unixChannel;
     private @Nullable Path unixSocket;
@@ -45,6 +50,9 @@ public final class Listeners {
         this.engine = engine;
         this.owner = owner;
         this.masterPort = masterPort;
+        // As in Redis, the owner counts as one.
+        int others = (int) engine.settings().whole(Directives.IO_THREADS) - 1;
+        this.ioThreads = others > 0 ? new IoThreads(others, owner.kind()) : null;
     }
 
     /// Binds all addresses that are configured.
@@ -159,26 +167,40 @@ public final class Listeners {
 
     /// Nothing of a client is read before it is known who reads it.
     private ServerBootstrap masterBootstrap(MasterPort port) {
-        return bootstrap(() -> new Passage(port, engine))
-                .childOption(ChannelOption.AUTO_READ, false)
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        return bootstrap(() -> new Passage(port, engine)).childOption(ChannelOption.AUTO_READ, false);
     }
 
-    private ServerBootstrap bootstrap(Supplier<ChannelHandler> session) {
+    private ServerBootstrap bootstrap(Supplier<ChannelInboundHandler> session) {
         Settings settings = engine.settings();
         return new ServerBootstrap()
-                .group(owner.eventLoop(), owner.eventLoop())
+                .group(owner.eventLoop(), ioThreads == null ? owner.eventLoop() : ioThreads.loops())
                 .option(ChannelOption.SO_BACKLOG, (int) settings.whole(Directives.TCP_BACKLOG))
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator()
+                                .respectMaybeMoreData(false)
+                                .maxMessagesPerRead(ACCEPTS_A_TURN))
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new SharedReadBuffer(OwnerLoop.READ_BYTES))
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
                         SocketOptions.tune(channel, settings);
-                        channel.pipeline().addLast(session.get());
+                        attach(channel, session.get());
                     }
                 });
+    }
+
+    private void attach(Channel channel, ChannelInboundHandler session) {
+        // The session closes, when it has answered what came before the end of the requests.
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        if (ioThreads == null) {
+            channel.pipeline().addLast(session);
+        } else {
+            channel.config().setRecvByteBufAllocator(ioThreads.readBufferOf(channel));
+            channel.pipeline().addLast(new Handover(owner, session));
+        }
     }
 
     /// Both steps end at once on the thread of the loop, also in the middle of a command.
@@ -213,6 +235,13 @@ public final class Listeners {
             } catch (IOException leftBehind) {
                 engine.log("Could not remove " + path + ": " + PlainReason.of(leftBehind));
             }
+        }
+    }
+
+    /// Lets the last replies leave, after the owner's last turn.
+    public void flush() {
+        if (ioThreads != null) {
+            ioThreads.flush();
         }
     }
 }

@@ -24,6 +24,7 @@ public final class OwnerLoop {
 
     private final ManualIoEventLoop loop;
     private final TransportKind kind;
+    private final OwnerInbox inbox;
     private final byte[] scratch = new byte[READ_BYTES];
     private final List<Unflushed> unflushed = new ArrayList<>();
     private @Nullable Throwable failure;
@@ -37,6 +38,8 @@ public final class OwnerLoop {
         this.clock = clock;
         this.turnNanos = clock.nanos();
         this.loop = new ManualIoEventLoop(Thread.currentThread(), kind.handlers());
+        // A task, since a bare wake-up is lost on a loop that is only about to sleep.
+        this.inbox = new OwnerInbox(() -> loop.execute(() -> {}));
     }
 
     public TransportKind kind() {
@@ -57,6 +60,10 @@ public final class OwnerLoop {
                 fail(fault);
             }
         });
+    }
+
+    OwnerInbox inbox() {
+        return inbox;
     }
 
     long nanos() {
@@ -88,8 +95,10 @@ public final class OwnerLoop {
         engine.servesMeanwhile(this::serve);
         while (!isStopping) {
             runReady(engine.maySleepNanos());
+            inbox.runBatch();
             endOfTurn(engine);
         }
+        inbox.close();
         Throwable cause = failure;
         if (cause != null) {
             throw new IllegalStateException("the engine met a fault of its own", cause);
@@ -112,6 +121,7 @@ public final class OwnerLoop {
     /// Reads all ready connections in the middle of a turn. That is possible behind the reading of a turn only.
     private void serve() {
         loop.runNow();
+        inbox.runBatch();
         flush();
         turnNanos = clock.nanos();
     }

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.membership.MasterRoute;
@@ -124,22 +123,20 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
 
     /// This node is the master: the connection is one like any other from here on.
     private void serveHere() {
-        ChannelHandlerContext ctx = context();
         leave();
-        ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
-        ctx.pipeline().addLast(new ClientSession(engine, port.owner()));
+        ClientSession session = new ClientSession(engine, port.owner());
+        ChannelHandlerContext ctx = Handover.replaceSession(context(), session);
         // First: what has come already may give the session a reason to stop.
         readMore(true);
-        ctx.fireChannelActive();
+        session.channelActive(ctx);
         if (!early.isEmpty()) {
-            early.forEach(ctx::fireChannelRead);
+            early.forEach(bytes -> session.channelRead(ctx, bytes));
             early.clear();
-            ctx.fireChannelReadComplete();
+            session.channelReadComplete(ctx);
         }
         if (requestsHaveEnded) {
             ChannelActions.closeBehindWrites(ctx);
         }
-        ctx.pipeline().remove(this);
     }
 
     void refuse(String error) {

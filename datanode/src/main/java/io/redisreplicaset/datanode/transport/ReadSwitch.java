@@ -8,12 +8,26 @@ import java.util.Set;
 /// Whether a connection is read: as long as nobody has a reason against that.
 final class ReadSwitch {
     private final Set<StopReason> reasons = EnumSet.noneOf(StopReason.class);
+    private boolean hasEnded;
 
     /// Takes a reason back, or adds it.
     void turn(Channel channel, boolean isOn, StopReason why) {
         boolean hasChanged = isOn ? reasons.remove(why) : reasons.add(why);
-        if (hasChanged) {
+        if (hasChanged && !hasEnded) {
             channel.config().setAutoRead(reasons.isEmpty());
         }
+    }
+
+    boolean isOffFor(StopReason why) {
+        return reasons.contains(why);
+    }
+
+    /// The other side sends no more: to read again would be an error.
+    void end() {
+        hasEnded = true;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
     }
 }

@@ -60,7 +60,12 @@ public final class ReplicaFeed implements ReplicaOutput {
     @Override
     public void delaysSmallPackets(boolean wanted) {
         if (context.channel() instanceof SocketChannel socket) {
-            socket.config().setOption(ChannelOption.TCP_NODELAY, !wanted);
+            // On its own thread, where the socket is not closed in between.
+            socket.eventLoop().execute(() -> {
+                if (socket.isOpen()) {
+                    socket.config().setOption(ChannelOption.TCP_NODELAY, !wanted);
+                }
+            });
         }
     }
 }

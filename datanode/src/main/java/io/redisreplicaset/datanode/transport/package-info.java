@@ -3,11 +3,13 @@
 ///
 /// There is one event loop, and its thread owns the data: a connection on it is parsed, run and answered inline, with
 /// no hand-over ([io.redisreplicaset.datanode.transport.OwnerLoop]). Nothing here decides; it carries bytes to the
-/// engine and out again.
+/// engine and out again. With `io-threads`, other loops read and write the sockets of clients, but
+/// their sessions still run on the owner's thread.
 ///
 /// | file | duty |
 /// |---|---|
 /// | [OwnerLoop] | the event loop whose thread owns the data |
+/// | `IoThreads`, `Handover`, `OwnerInbox` | `io-threads`; a connection on one of them; their way to the owner |
 /// | [Listeners], `ProtectedMode` | the sockets that clients connect to; who may, where there is no password |
 /// | `ClientSession`, `OutputGuard` | one client's connection; what a client that does not read may cost |
 /// | `ReadSwitch` | whether a connection is read: as long as nobody has a reason against it |

@@ -17,6 +17,9 @@ public final class NodeProcess implements Server {
     /// What every node of the tests takes as the password of its set.
     public static final String SET_PASSWORD = "between-nodes";
 
+    /// `-Drrs.io-threads=3` runs any test on nodes that have such threads.
+    private static final String IO_THREADS = System.getProperty("rrs.io-threads", "1");
+
     private static final long NO_LIMIT = -1;
     private static final int ANY_PORT = 0;
     private static final int FAULT = 70;
@@ -98,6 +101,7 @@ public final class NodeProcess implements Server {
         command.addAll(List.of("--dir", wish.folder.toString(), "--enable-debug-command", "yes"));
         Path setPassword = Files.createTempFile(wish.logFolder, "set", ".password");
         command.addAll(List.of("--replicaset-password-file", Files.writeString(setPassword, SET_PASSWORD + "\n") + ""));
+        command.addAll(List.of("--io-threads", IO_THREADS));
         command.addAll(wish.directives);
         Path log = Files.createTempFile(wish.logFolder, "node", ".log");
         Process process = new ProcessBuilder(command)

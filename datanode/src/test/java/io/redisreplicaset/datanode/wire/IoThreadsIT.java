@@ -1,0 +1,81 @@
+package io.redisreplicaset.datanode.wire;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Clients can't tell which thread reads their sockets.
+final class IoThreadsIT {
+    private static final String ENDLESS = "EVAL \"while true do end\" 0\r\n";
+
+    @TempDir
+    private Path folder;
+
+    private Server node(String threads) throws IOException {
+        return Program.NODE.start(folder, "node", "--io-threads", threads, "--busy-reply-threshold", "10");
+    }
+
+    @Test
+    void pipelines_keep_their_order_and_a_real_replica_gets_all() throws IOException {
+        try (Server node = node("3");
+                Server replica = Program.REDIS.start(folder, "replica")) {
+            replica.follow(node);
+            List<Wire> clients = Stream.generate(node::wire).limit(8).toList();
+            for (int i = 0; i < clients.size(); i++) {
+                clients.get(i).sendText(("RPUSH list" + i + " " + "x".repeat(500) + "\r\n").repeat(2000));
+            }
+
+            for (Wire client : clients) {
+                for (int length = 1; length <= 2000; length++) {
+                    assertThat(client.readText()).isEqualTo(Integer.toString(length));
+                }
+                client.close();
+            }
+            replica.awaitSyncedWith(node);
+            assertThat(replica.digest()).isEqualTo(node.digest());
+            assertThat(node.info("io_threads_active")).isEqualTo("1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void a_client_that_ends_its_side_behind_a_request_is_answered(String threads) throws IOException {
+        try (Server node = node(threads);
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
+            socket.setSoTimeout((int) Server.PATIENCE.toMillis());
+            socket.getOutputStream().write("DEBUG SLEEP 0.05\r\n".getBytes(US_ASCII));
+            socket.shutdownOutput();
+
+            assertThat(socket.getInputStream()).hasContent("+OK\r\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void a_client_may_send_more_and_hang_up_while_its_script_runs(String threads) throws IOException {
+        try (Server node = node(threads);
+                Wire other = node.wire()) {
+            try (Wire leaving = node.wire()) {
+                leaving.sendText("EVAL \"return 1\" 0\r\nINCR once\r\n" + ENDLESS);
+                Awaitility.await().until(() -> other.say("PING").contains("BUSY"));
+                leaving.sendText("PING\r\n");
+            }
+            other.say("PING");
+            other.say("SCRIPT", "KILL");
+
+            Awaitility.await().until(() -> other.say("PING").equals("PONG"));
+            assertThat(other.say("GET", "once")).isEqualTo("1");
+        }
+    }
+}
