@@ -239,6 +239,7 @@ final class DataNode {
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
         }
         loop.run(engine);
+        listeners.flush();
         listeners.close();
         admin.close();
         // Whoever was writing a snapshot has no time left to remove it.
