@@ -6,7 +6,7 @@ import java.util.Optional;
 ///
 /// ```
 ///   Electing --won, or forced--> Selecting --> Ordering --sent--> Awaiting --says master--> Spreading --> switch
-///      | lost, too long             | nobody      | too long         | too long
+///      | lost, too long             | nobody      | too long         | too long, or not saved
 ///      '----------------------------'-------------'------------------'--> aborted
 /// ```
 /// From `Spreading` on there is no way back: the new configuration is on disk and in every hello.
@@ -137,9 +137,15 @@ final class Failover {
     }
 
     private void commit(Server chosen) {
+        long epochBefore = group.configEpoch;
         group.configEpoch = epoch;
         enter(new Spreading(chosen, new Repointing(group, chosen)));
-        self.changed();
+        if (!self.save()) {
+            // Clients would write to a master that a restart forgets, and that is then made a replica.
+            group.configEpoch = epochBefore;
+            abort("not-saved");
+            return;
+        }
         group.warn("+promoted-slave", chosen.label());
         if (self.crashesAfterPromotion) {
             self.emit(new SentinelEffect.Crash());

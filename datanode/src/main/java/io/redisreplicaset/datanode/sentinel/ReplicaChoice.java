@@ -13,13 +13,14 @@ final class ReplicaChoice {
 
     private ReplicaChoice() {}
 
-    /// Those that answer, may be promoted, and had not lost the master long before it went down.
+    /// Those that answer without an error, may be promoted, and had not lost the master long before it went down.
     static Stream<Server> candidates(Group group) {
         Self self = group.self;
         long masterDownMillis = group.master.isDown ? self.since(group.master.judgedAt) : 0;
         return group.replicas.stream()
                 .filter(replica -> !replica.isDown && replica.pulse.link.isOpen() && replica.reportedAt != Self.NEVER)
                 .filter(replica -> replica.pulse.silenceMillis() <= 5 * self.millis(Period.PING_PERIOD))
+                .filter(replica -> replica.pulse.aliveAt == replica.pulse.repliedAt)
                 .filter(replica -> replica.report.priority() > 0)
                 .filter(replica -> replica.report.linkDownMillis() <= masterDownMillis + 10 * group.downAfterMillis());
     }

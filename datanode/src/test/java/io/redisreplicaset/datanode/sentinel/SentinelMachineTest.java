@@ -99,6 +99,27 @@ final class SentinelMachineTest {
     }
 
     @Test
+    void a_replica_that_answers_with_errors_is_no_candidate_though_it_is_not_down_yet() {
+        sentinel.ask("set m down-after-milliseconds 30000");
+        world.servers.forEach(server -> server.pong = "NOAUTH");
+
+        world.run(1500);
+
+        assertThat(sentinel.ask("failover m")).startsWith("NOGOODSLAVE");
+    }
+
+    @Test
+    void names_no_promoted_master_that_its_disk_does_not_keep() {
+        sentinel.ask("failover m");
+        sentinel.diskIsFull = true;
+
+        world.run(12_000);
+
+        assertThat(world.story()).contains("-failover-abort-not-saved").doesNotContain("+switch-master");
+        assertThat(world.servers).extracting(server -> server.upstream).containsExactly(0, 6380, 6380);
+    }
+
+    @Test
     void asks_a_busy_server_once_to_end_its_script() {
         world.servers.get(1).pong = "BUSY";
 
