@@ -23,6 +23,8 @@ public final class OutputRoom {
     /// A count leaves one part in so many free, so that the next reply does not walk over all clients again.
     private static final int SPARE_PART = 16;
 
+    private static final int SMALL_REPLY_BYTES = 1024;
+
     private record Share(Client client, long bytes) {}
 
     private final ClientRegistry clients;
@@ -68,12 +70,19 @@ public final class OutputRoom {
         }
         List<Share> largestFirst = count(receiver, replyBytes);
         estimatedBytes = largestFirst.stream().mapToLong(Share::bytes).sum();
+        long lingeringBytes = 0;
         for (Share share : largestFirst) {
             if (estimatedBytes <= most - most / SPARE_PART) {
-                return;
+                break;
             }
             close(share, most);
             estimatedBytes -= share.bytes;
+            lingeringBytes += share.client.connection().pendingBytes();
+        }
+        // An io-thread frees the buffers of a closed connection a moment later. A large reply can't wait for that.
+        estimatedBytes += lingeringBytes;
+        if (estimatedBytes > most + most / SPARE_PART && replyBytes > SMALL_REPLY_BYTES) {
+            close(new Share(receiver, replyBytes), most);
         }
     }
 
@@ -93,9 +102,12 @@ public final class OutputRoom {
 
     private void close(Share share, long most) {
         Client client = share.client;
-        log.warning("Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
-                + " closed for overcoming of output buffer limits: " + share.bytes
-                + " bytes wait for it, and all clients together may take " + most);
+        if (!client.isClosing()) {
+            log.warning(
+                    "Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
+                            + " closed for overcoming of output buffer limits: " + share.bytes
+                            + " bytes wait for it, and all clients together may take " + most);
+        }
         gate.drop(client);
     }
 }

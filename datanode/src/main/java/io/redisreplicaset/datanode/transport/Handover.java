@@ -3,13 +3,14 @@ package io.redisreplicaset.datanode.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandler;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
 
 /// Stands in for the session of a connection that one of the [IoThreads] serves: whatever happens there, the session
 /// hears of it on the owner's thread. The other way needs no help: Netty carries writes to a channel's own thread.
-final class Handover extends ChannelInboundHandlerAdapter {
+final class Handover extends ChannelDuplexHandler {
     private interface Event {
         void tellSession() throws Exception;
     }
@@ -40,6 +41,14 @@ final class Handover extends ChannelInboundHandlerAdapter {
         // A channel remembers its addresses. The socket may be closed when the owner asks whom it lets in.
         Addresses _ = Addresses.of(ctx.channel());
         hand(() -> session.channelActive(ctx), 0);
+    }
+
+    /// The session may ask for more before it has heard that the client has closed its side. To read then is an error.
+    @Override
+    public void read(ChannelHandlerContext ctx) {
+        if (!(ctx.channel() instanceof DuplexChannel socket && socket.isInputShutdown())) {
+            ctx.read();
+        }
     }
 
     @Override

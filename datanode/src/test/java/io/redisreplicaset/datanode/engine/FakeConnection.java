@@ -18,6 +18,9 @@ public final class FakeConnection implements Connection {
     /// What the other side has not taken, and what has arrived of a request that is not whole.
     public long pendingBytes;
 
+    /// As a connection on an io-thread does when it is closed.
+    public boolean freesLater;
+
     public int inputBytes;
 
     public FakeConnection(String remoteAddress) {
@@ -91,6 +94,7 @@ public final class FakeConnection implements Connection {
 
     @Override
     public void close() {
+        pendingBytes = freesLater ? pendingBytes : 0;
         isClosed = true;
     }
 }

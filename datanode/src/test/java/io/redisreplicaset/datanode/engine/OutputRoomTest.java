@@ -89,4 +89,15 @@ final class OutputRoomTest {
         assertThat(other.isGone()).isFalse();
         assertThat(client.isGone()).isFalse();
     }
+
+    @Test
+    void buffers_that_are_not_free_yet_are_no_room_for_a_large_reply() {
+        node.engine.outputRoom().makeRoom(other.client(), 11 * MB);
+        other.connection.pendingBytes = 11 * MB;
+        other.connection.freesLater = true;
+
+        node.engine.outputRoom().makeRoom(client.client(), 3 * MB);
+
+        assertThat(client.isGone()).isTrue();
+    }
 }
