@@ -13,6 +13,9 @@ public interface ProcessControl {
     /// Ends the process at once and leaves everything as it is.
     void crash();
 
+    /// SHUTDOWN NOSAVE where the data are half changed: ends at once, too, but as it was asked to.
+    void abandon();
+
     /// Whether an orderly end has begun and was not taken back.
     boolean isShuttingDown();
 

@@ -234,7 +234,7 @@ final class Scripts implements ScriptControl, InfoSource {
     public void endForShutdown() {
         ScriptRun present = running;
         if (present != null && present.hasWritten()) {
-            process.crash();
+            process.abandon();
         }
         isKilled = true;
     }

@@ -278,6 +278,11 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public void abandon() {
+            asked.add("abandon");
+        }
+
+        @Override
         public void crash() {
             asked.add("crash");
         }

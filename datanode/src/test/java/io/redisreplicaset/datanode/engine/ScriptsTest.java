@@ -84,7 +84,7 @@ final class ScriptsTest {
 
         eval("redis.call('SET','a',1) for i=1,1000000 do end");
 
-        assertThat(node.surroundings.asked).contains("crash");
+        assertThat(node.surroundings.asked).contains("abandon");
     }
 
     private void deposedMeanwhile() {

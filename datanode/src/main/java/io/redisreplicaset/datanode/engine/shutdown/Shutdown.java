@@ -307,6 +307,12 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
     }
 
     @Override
+    public void abandon() {
+        core.log().warning("User requested shutdown in the middle of a script's changes: nothing of them is kept");
+        exit.halt(0);
+    }
+
+    @Override
     public void reload(boolean saveFirst, boolean flush, boolean merge) {
         reload.reload(saveFirst, flush, merge);
     }
