@@ -24,6 +24,9 @@ import java.util.function.Consumer;
 /// with LOADING meanwhile. What was in there is freed before the first key is read, so that memory never holds
 /// both. Owned by the engine's thread.
 public final class SnapshotLoad {
+    /// How far a load that `key-load-delay` slows down may be behind its pace.
+    private static final long MAX_CATCH_UP_NANOS = 200_000_000;
+
     /// Hears what happens while a snapshot is loaded.
     public interface Listener {
         /// The facts were read; keys follow.
@@ -182,7 +185,9 @@ public final class SnapshotLoad {
         filler.enter();
         target.endCommand();
         if (delay > 0 && filler.keysLoaded() > keysBefore) {
-            lastKeyNanos = core.clock().nanos();
+            // Turns that came late are made up for: with one key a turn, a busy node would take many times as long.
+            long now = core.clock().nanos();
+            lastKeyNanos = keysBefore == 0 ? now : Math.max(lastKeyNanos + delay, now - MAX_CATCH_UP_NANOS);
         }
         isHungry = progress == RdbReader.Progress.HUNGRY;
         if (progress == RdbReader.Progress.OVER) {

@@ -176,8 +176,8 @@ final class SnapshotAtStartTest {
         turn();
         turn();
         assertThat(start.wantsTurnWithinNanos(node.clock.nanos())).isBetween(1L, 1_000_000L);
-        for (int millis = 0; millis < 60; millis++) {
-            node.clock.advanceMillis(1);
+        for (int millis = 0; millis < 60; millis += 10) {
+            node.clock.advanceMillis(10);
             turn();
         }
         assertThat(loaded).hasSize(1);
