@@ -78,7 +78,7 @@ record CommandLine(
         List<ConfigText.Line> lines = builder.sentinelLines();
         if (isSentinel) {
             requireFileOfSentinel(file, lines);
-            withoutData(builder.settings());
+            withoutData(builder);
         } else if (!lines.isEmpty()) {
             throw new ConfigException(
                     lines.getFirst().placeOfSecret() + ": this is for a Sentinel; start one with " + SENTINEL);
@@ -119,7 +119,9 @@ record CommandLine(
     }
 
     /// A Sentinel's file is often made from a server's, and its folder may be that server's too.
-    private static void withoutData(Settings settings) {
+    private static void withoutData(SettingsBuilder builder) throws ConfigException {
+        addOption(builder, List.of("appendonly", "no"));
+        Settings settings = builder.settings();
         settings.set(Directives.SAVE, List.of());
         settings.set(Directives.SHUTDOWN_ON_SIGINT, Directives.SHUTDOWN_ON_SIGINT.defaultValue());
         settings.set(Directives.SHUTDOWN_ON_SIGTERM, Directives.SHUTDOWN_ON_SIGTERM.defaultValue());
