@@ -101,6 +101,7 @@ final class ArchitectureTest {
     private static final Map<String, Set<String>> ENGINE_MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             row("engine"),
             row("engine.snapshot", "engine"),
+            row("engine.aof", "engine", "engine.snapshot"),
             row("engine.replicas", "engine", "engine.snapshot"),
             row("engine.upstream", "engine", "engine.snapshot"),
             row("engine.shutdown", "engine", "engine.snapshot"),
@@ -130,6 +131,7 @@ final class ArchitectureTest {
         "acl",
         "replication",
         "membership",
+        "persistence.aof",
         "persistence.rdb"
     };
 

@@ -116,6 +116,7 @@ final class CommandFacts {
             connection: client|no-touch client|reply
             connection: client|setinfo client|setname client|tracking client|trackinginfo command command|count
             connection: command|docs command|getkeys command|getkeysandflags command|help command|info command|list wait
+            connection: waitaof
             transaction: exec
             scripting: function|dump function|help function|kill function|list function|stats script|debug script|exists
             scripting: script|flush script|help script|kill script|load

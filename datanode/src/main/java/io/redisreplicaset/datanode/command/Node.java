@@ -38,6 +38,8 @@ public interface Node {
 
     SnapshotControl snapshots();
 
+    AppendOnlyControl appendOnly();
+
     ConfigControl config();
 
     MembershipControl membership();

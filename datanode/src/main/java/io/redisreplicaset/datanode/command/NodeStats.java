@@ -6,6 +6,10 @@ public final class NodeStats {
     public long connectionsReceived;
     public long connectionsRejected;
     public long commandsProcessed;
+
+    /// Walks over all data of an instant: where Redis would have forked.
+    public long walks;
+
     public long netInputBytes;
     public long netOutputBytes;
     public long replicationInputBytes;
@@ -95,6 +99,7 @@ public final class NodeStats {
         connectionsReceived = 0;
         connectionsRejected = 0;
         commandsProcessed = 0;
+        walks = 0;
         netInputBytes = 0;
         netOutputBytes = 0;
         replicationInputBytes = 0;

@@ -46,10 +46,10 @@ public sealed interface Parking {
         }
     }
 
-    /// WAIT: until this many replicas have acked the offset, or the deadline.
+    /// WAIT and WAITAOF: until enough have acked, or the deadline. Then the count is written, enough or not.
     ///
     /// @param deadlineNanos of the monotonic clock; `Long.MAX_VALUE` for none
-    record ForAcks(long offset, int replicas, long deadlineNanos) implements Parking {
+    record ForAcks(LateAnswer count, long deadlineNanos) implements Parking {
         @Override
         public void letGo() {}
     }

@@ -34,6 +34,9 @@ public interface ReplicationControl {
     /// Replicas that have acked `offset`.
     int replicasAt(long offset);
 
+    /// Replicas whose append-only file is fsynced up to `offset`.
+    int replicasSyncedTo(long offset);
+
     /// Asks all replicas to ack soon.
     void requestAcks();
 

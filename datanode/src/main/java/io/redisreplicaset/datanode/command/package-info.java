@@ -56,7 +56,7 @@
 /// | [AccessControl] | users, and what they may do |
 /// | [ConfigControl], [NodeControl] | CONFIG SET and CONFIG REWRITE; the process around the data |
 /// | [ReplicationControl], [MembershipControl] | replication; REPLICASET |
-/// | [SnapshotControl] | snapshots on disk |
+/// | [SnapshotControl], [AppendOnlyControl] | snapshots on disk; the append-only file |
 /// | [MigrationControl], [KeyTransfer] | the way to other servers; keys on that way |
 /// | [ScriptControl], [FunctionControl] | scripts and functions as they run; libraries of functions as data |
 ///

@@ -77,6 +77,26 @@ public final class Directives {
     public static final Directive<Long> LOADING_EVENTS_INTERVAL_BYTES =
             memory("loading-process-events-interval-bytes", 2 * MB, KB, INT_MAX, Change.LIVE);
 
+    // The append-only file
+    public static final Directive<Boolean> APPEND_ONLY = yesNo("appendonly", false, Change.LIVE);
+    public static final Directive<String> APPEND_FILENAME =
+            add("appendfilename", null, new ValueType.FileName(), "appendonly.aof", Change.START);
+    public static final Directive<String> APPEND_DIRNAME =
+            add("appenddirname", null, new ValueType.FileName(), "appendonlydir", Change.START);
+    public static final Directive<String> APPEND_FSYNC =
+            choice("appendfsync", "everysec", Change.LIVE, "everysec", "always", "no");
+    public static final Directive<Boolean> NO_FSYNC_ON_REWRITE = yesNo("no-appendfsync-on-rewrite", false, Change.LIVE);
+    public static final Directive<Long> AOF_REWRITE_PERCENT =
+            whole("auto-aof-rewrite-percentage", 100, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> AOF_REWRITE_MIN_BYTES =
+            memory("auto-aof-rewrite-min-size", 64 * MB, 0, Long.MAX_VALUE, Change.LIVE);
+    public static final Directive<Boolean> AOF_LOAD_TRUNCATED = yesNo("aof-load-truncated", true, Change.LIVE);
+    public static final Directive<Boolean> AOF_USE_RDB_PREAMBLE = yesNo("aof-use-rdb-preamble", true, Change.LIVE);
+    public static final Directive<Boolean> AOF_TIMESTAMPS = yesNo("aof-timestamp-enabled", false, Change.LIVE);
+    public static final Directive<Boolean> AOF_INCREMENTAL_FSYNC =
+            yesNo("aof-rewrite-incremental-fsync", true, Change.LIVE);
+    public static final Directive<Boolean> AOF_KEEPS_REPLACED = yesNo("aof-disable-auto-gc", false, Change.LIVE);
+
     // Replication
     public static final Directive<UpstreamAddress> REPLICA_OF =
             add("replicaof", "slaveof", new UpstreamAddress.Type(), UpstreamAddress.NONE, Change.START);

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Directives that are read so that a `redis.conf` written for Redis 7.0 loads, and that change nothing in this
-/// release: what they tune is not there (a cluster, the append-only file, TLS), or it is done in any case.
+/// release: what they tune is not there (a cluster, TLS), or it is done in any case.
 ///
-/// Where another value than the default would be a promise that is not kept, as `appendonly yes`, it is refused.
+/// Where another value than the default would be a promise that is not kept, as `cluster-enabled yes`, it is refused.
 final class InertDirectives {
     private static final long INT_MAX = Integer.MAX_VALUE;
     private static final long MB = 1024 * 1024;
@@ -15,7 +15,6 @@ final class InertDirectives {
 
     private InertDirectives() {
         process();
-        appendOnlyFile();
         inAnyCase();
         defragmentation();
         cluster();
@@ -54,22 +53,6 @@ final class InertDirectives {
         text("ignore-warnings", "");
         choice("sanitize-dump-payload", "no", "no", "yes", "clients");
         whole("socket-mark-id", 0, 0, 0);
-    }
-
-    private void appendOnlyFile() {
-        choice("appendonly", "no", "no");
-        text("appendfilename", "appendonly.aof");
-        text("appenddirname", "appendonlydir");
-        choice("appendfsync", "everysec", "everysec", "always", "no");
-        yesNo("no-appendfsync-on-rewrite", false);
-        whole("auto-aof-rewrite-percentage", 100, 0, INT_MAX);
-        add("auto-aof-rewrite-min-size", null, new ValueType.Memory(0, Long.MAX_VALUE), 64 * MB);
-        yesNo("aof-load-truncated", true);
-        yesNo("aof-use-rdb-preamble", true);
-        yesNo("aof-timestamp-enabled", false);
-        yesNo("aof-rewrite-incremental-fsync", true);
-        yesNo("aof-disable-auto-gc", false);
-        yesNo("rdb-del-sync-files", false);
     }
 
     /// Whoever says yes to these has what he wants: tables grow and shrink by and by, holes between the data are

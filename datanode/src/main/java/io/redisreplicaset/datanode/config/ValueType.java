@@ -102,6 +102,23 @@ public interface ValueType<T> {
         }
     }
 
+    /// The name of a file or folder, without a path.
+    record FileName() implements ValueType<String> {
+        @Override
+        public String parse(List<String> words) throws ConfigException {
+            String name = words.getFirst();
+            if (!name.matches("[^/\\\\\\x00]+") || name.equals(".") || name.equals("..")) {
+                throw new ConfigException("argument must be a name, not a path");
+            }
+            return name;
+        }
+
+        @Override
+        public String render(String value) {
+            return value;
+        }
+    }
+
     /// Any words, none among them.
     record Words() implements ValueType<List<String>> {
         @Override

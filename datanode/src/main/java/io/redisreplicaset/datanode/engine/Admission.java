@@ -14,12 +14,14 @@ import java.util.function.BooleanSupplier;
 final class Admission {
     private final Circumstances now;
     private final AccessControl access;
+    private final Journal journal;
     private final BooleanSupplier hasMemory;
 
     /// @param hasMemory makes room if it must, and tells whether anything may be added to the data
-    Admission(Circumstances circumstances, AccessControl access, BooleanSupplier hasMemory) {
+    Admission(Circumstances circumstances, EngineCore core, BooleanSupplier hasMemory) {
         this.now = circumstances;
-        this.access = access;
+        this.access = core.access();
+        this.journal = core.journal();
         this.hasMemory = hasMemory;
     }
 
@@ -44,8 +46,8 @@ final class Admission {
         }
         boolean writes = flags.has(CommandFlag.WRITE);
         // PING too: whoever looks after the node takes it for ill, which it is.
-        if (now.failedToSave() && (writes || spec.has(CommandFlag.TELLS_HEALTH))) {
-            throw notSaved();
+        if (spec.has(CommandFlag.TELLS_HEALTH)) {
+            requireDisk();
         }
         if (writes) {
             requireWritable();
@@ -66,6 +68,15 @@ final class Admission {
         }
     }
 
+    private void requireDisk() {
+        if (now.failedToSave()) {
+            throw notSaved();
+        }
+        if (!journal.trouble().isEmpty()) {
+            throw new ErrorReply("MISCONF Errors writing to the AOF file: " + journal.trouble());
+        }
+    }
+
     private static ErrorReply notSaved() {
         return new ErrorReply(
                 "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk."
@@ -76,9 +87,7 @@ final class Admission {
 
     /// @throws ErrorReply nobody may change the data now
     void requireWritable() {
-        if (now.failedToSave()) {
-            throw notSaved();
-        }
+        requireDisk();
         if (!now.isReplica() && now.lacksGoodReplicas()) {
             throw new ErrorReply("NOREPLICAS Not enough good replicas to write.");
         }
@@ -124,10 +133,16 @@ final class Admission {
         }
     }
 
-    /// Whether the set wants the command to wait.
+    /// Whether the set, or a disk that is behind, wants the command to wait.
     ///
     /// @throws ErrorReply writes are closed
     boolean isParked(Client client, EffectiveFlags flags, long nowNanos) {
+        if (journal.isCongested()
+                && client.kind() == Client.Kind.NORMAL
+                && !client.isRetrying()
+                && (flags.has(CommandFlag.WRITE) || flags.has(CommandFlag.RUNS_SCRIPT))) {
+            return true;
+        }
         DataGate gate = now.gate();
         if (nowNanos < gate.writesOpenUntilNanos() || client.kind() != Client.Kind.NORMAL) {
             return false;
@@ -142,8 +157,11 @@ final class Admission {
         };
     }
 
-    /// Whether requests that wait for the set still have to.
+    /// Whether requests that wait for the set or the disk still have to.
     boolean parks(long nowNanos) {
+        if (journal.isCongested()) {
+            return true;
+        }
         DataGate gate = now.gate();
         return nowNanos >= gate.writesOpenUntilNanos()
                 && (gate.readsAreParked() || gate.verdict(nowNanos) instanceof WriteVerdict.Park);

@@ -131,7 +131,8 @@ public final class ConfigChanges implements ConfigControl {
         for (int i = 0; i < namesAndValues.size(); i += 2) {
             String name = namesAndValues.get(i);
             Directive<?> directive = find(name);
-            if (directive.equals(Directives.DIR) && core.isLoading()) {
+            boolean movesData = directive.equals(Directives.DIR) || directive.equals(Directives.APPEND_ONLY);
+            if (movesData && (core.isLoading() || core.loadProgress().percent() < 100)) {
                 throw ErrorReply.loading();
             }
             if (!seen.add(directive)) {

@@ -429,8 +429,8 @@ final class Dispatcher {
         if (!client.isRetrying() && !spec.has(CommandFlag.SKIP_MONITOR)) {
             monitors.show(in, request);
         }
+        propagation.gather(in);
         if (!client.isUpstream()) {
-            propagation.gather(in);
             hasChanged |= !isMeanwhile && (in.dirty() > 0 || propagation.hasGathered());
             // PFCOUNT is no write: what it notes in a key of the master leaves it a key of the master.
             if (in.dirty() > 0

@@ -90,13 +90,14 @@ public final class Engine implements NodeControl {
         this.monitors = new Monitors(core.clients());
         // While writes are held, the history stands still: nothing is deleted either.
         BooleanSupplier leavesData = () -> !parts.replication().writesHistory()
+                || core.journal().isReplaying()
                 || pause.isPaused(core.clock().unixMillis())
                 || parts.circumstances().gate().isClosed(core.clock().nanos());
         this.expiry = new Expiry(core, leavesData);
         this.sweeps = new ExpirySweeps(core, expiry);
         this.eviction = new Eviction(core, leavesData);
         this.clientEviction = new ClientEviction(core, this::remove);
-        this.admission = new Admission(parts.circumstances(), core.access(), eviction::makeRoom);
+        this.admission = new Admission(parts.circumstances(), core, eviction::makeRoom);
         Node node = new EngineNode(core, commands, parts, this, this::scripts);
         this.dispatcher = new Dispatcher(core, node, expiry, admission, pause, monitors, nobody);
         this.parked = new ParkedClients(core, parts, pause, admission, new ServiceOfParked(), freed);
@@ -284,7 +285,9 @@ public final class Engine implements NodeControl {
 
     /// Whether what comes from upstream waits: CLIENT PAUSE holds a replica's data as it is, and so does a script.
     public boolean holdsUpstream() {
-        return dispatcher.isMeanwhile() || pause.isPausedByClient(core.clock().unixMillis());
+        return dispatcher.isMeanwhile()
+                || core.journal().holdsUpstream()
+                || pause.isPausedByClient(core.clock().unixMillis());
     }
 
     /// Begins to run what has come from upstream at once.

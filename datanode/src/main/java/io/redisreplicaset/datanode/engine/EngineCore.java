@@ -36,6 +36,7 @@ public final class EngineCore {
     private final Keyspace keyspace;
     private final ReplicationStream stream;
     private final Propagation propagation;
+    private final Journal journal;
     private final ReplyGate replyGate = new ReplyGate();
     private final ClientRegistry clients = new ClientRegistry();
     private final PubSub pubSub = new PubSub(clients.requestRoom());
@@ -76,7 +77,8 @@ public final class EngineCore {
         keyspace.access().now(clock.unixMillis());
         this.lookAhead = new LookAhead(keyspace);
         this.stream = new ReplicationStream(allocator, settings.whole(Directives.REPL_BACKLOG_BYTES));
-        this.propagation = new Propagation(stream);
+        this.journal = new Journal(clock, replyGate);
+        this.propagation = new Propagation(stream, journal);
         this.memoryUse = new MemoryUse(settings, memory, stream, clients);
         this.outputRoom =
                 new OutputRoom(clients, replyGate, log, () -> memoryUse.shares().clientOutputBytes());
@@ -186,6 +188,10 @@ public final class EngineCore {
 
     public Propagation propagation() {
         return propagation;
+    }
+
+    public Journal journal() {
+        return journal;
     }
 
     public ReplyGate replyGate() {

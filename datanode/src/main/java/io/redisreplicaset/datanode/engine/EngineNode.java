@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.AppendOnlyControl;
 import io.redisreplicaset.datanode.command.ClientRegistry;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ConfigControl;
@@ -123,6 +124,11 @@ final class EngineNode implements Node {
     @Override
     public SnapshotControl snapshots() {
         return parts.snapshots();
+    }
+
+    @Override
+    public AppendOnlyControl appendOnly() {
+        return core.journal().file();
     }
 
     @Override

@@ -165,6 +165,7 @@ final class Expiry implements KeyLookup, InfoSource {
     boolean sweep(Clock clock) {
         if (isReplica.getAsBoolean()) {
             ownKeys.sweep(clock.unixMillis(), this::delete);
+            propagation.commit(true);
             keyspace.endCommand();
             return false;
         }

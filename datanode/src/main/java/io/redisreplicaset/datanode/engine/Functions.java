@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.FunctionControl;
+import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.persistence.rdb.LibrariesPayload;
 import io.redisreplicaset.datanode.persistence.rdb.RdbFormatException;
-import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.script.FunctionEngine;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.script.ScriptFailure;
@@ -124,7 +124,7 @@ public final class Functions implements FunctionControl {
     // ------------------------------------------------------------------ snapshots
 
     /// Writes all libraries behind the head of a snapshot.
-    public void write(RdbWriter writer) {
+    public void write(KeyWriter writer) {
         libraries.all().forEach(library -> writer.library(library.source().bytes()));
     }
 

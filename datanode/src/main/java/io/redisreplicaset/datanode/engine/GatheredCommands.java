@@ -48,6 +48,29 @@ final class GatheredCommands {
         }
     }
 
+    void addBytes(byte[] bytes) {
+        copy(bytes, 0, bytes.length);
+    }
+
+    /// Whole pieces are shared, not copied.
+    void addAll(GatheredCommands other) {
+        if (!other.pieces.isEmpty()) {
+            endPiece();
+            other.pieces.forEach(this::keep);
+        }
+        copy(other.last.buffer(), 0, other.last.length());
+    }
+
+    /// All bytes, for any thread. Nothing is left here.
+    List<byte[]> take() {
+        if (last.length() > 0) {
+            endPiece();
+        }
+        List<byte[]> all = List.copyOf(pieces);
+        clear();
+        return all;
+    }
+
     private void copy(byte[] bytes, int offset, int length) {
         for (int left = length; left > 0; left -= PIECE_BYTES) {
             last.raw(bytes, offset + (length - left), Math.min(left, PIECE_BYTES));

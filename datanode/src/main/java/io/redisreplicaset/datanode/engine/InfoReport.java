@@ -252,7 +252,7 @@ public final class InfoReport {
                 .add("pubsub_patterns", core.pubSub().patternCount())
                 .add("pubsubshard_channels", core.pubSub().allShardChannels().size())
                 .add("latest_fork_usec", 0)
-                .add("total_forks", 0)
+                .add("total_forks", core.stats().walks)
                 .add("tracking_total_keys", core.invalidations().keys())
                 .add("tracking_total_items", core.invalidations().items())
                 .add("tracking_total_prefixes", core.invalidations().prefixes())

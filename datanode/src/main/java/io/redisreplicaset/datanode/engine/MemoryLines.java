@@ -52,7 +52,7 @@ final class MemoryLines {
                 .add("mem_clients_slaves", facts.replicas())
                 .add("mem_clients_normal", facts.clients())
                 .add("mem_cluster_links", 0)
-                .add("mem_aof_buffer", 0)
+                .add("mem_aof_buffer", core.journal().bytes())
                 .add("mem_allocator", "rrs")
                 .add("active_defrag_running", keyspace.isCompacting())
                 .add("lazyfree_pending_objects", keyspace.objectsToFree())

@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Parking;
-import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ final class ParkedClients {
     }
 
     private final EngineCore core;
-    private final ReplicationControl replication;
     private final ProcessControl process;
     private final PauseGate pause;
     private final Admission admission;
@@ -42,7 +40,6 @@ final class ParkedClients {
             FreedClients freed) {
         this.freed = freed;
         this.core = core;
-        this.replication = parts.replication();
         this.process = parts.process();
         this.pause = pause;
         this.admission = admission;
@@ -123,11 +120,10 @@ final class ParkedClients {
     }
 
     private void answerWait(Client client, Parking.ForAcks acks, long nowNanos) {
-        int reached = replication.replicasAt(acks.offset());
-        if (reached < acks.replicas() && nowNanos - acks.deadlineNanos() < 0) {
+        if (!acks.count().isKnown() && nowNanos - acks.deadlineNanos() < 0) {
             return;
         }
-        answer(client, reply -> reply.integer(reached));
+        answer(client, acks.count()::write);
     }
 
     /// CLIENT UNBLOCK: ends a WAIT before its time.
@@ -137,13 +133,12 @@ final class ParkedClients {
         if (!(client.parking() instanceof Parking.ForAcks acks)) {
             return false;
         }
-        int reached = replication.replicasAt(acks.offset());
         clients.remove(client);
         service.answerMeanwhile(client, reply -> {
             if (isError) {
                 BlockedClients.failForced(core, client, reply);
             } else {
-                reply.integer(reached);
+                acks.count().write(reply);
             }
         });
         return true;

@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -18,7 +20,11 @@ public final class Propagation {
     private static final byte[] EXEC = Ascii.bytes("*1\r\n$4\r\nEXEC\r\n");
     private static final int NO_DATABASE = -1;
 
+    /// Arguments of this size are kept once for the history and the journal together.
+    private static final int SHARED_BYTES = 64 * 1024;
+
     private final ReplicationStream stream;
+    private final Journal journal;
     private final GatheredCommands gathered = new GatheredCommands();
 
     /// The SELECT of the first change, which stands before MULTI.
@@ -29,10 +35,12 @@ public final class Propagation {
 
     private BooleanSupplier isClosed = () -> false;
     private boolean isQuiet;
+    private boolean skipsJournal;
     private boolean staysOpen;
     private int changes;
 
-    Propagation(ReplicationStream stream) {
+    Propagation(ReplicationStream stream, Journal journal) {
+        this.journal = journal;
         this.stream = stream;
     }
 
@@ -42,8 +50,9 @@ public final class Propagation {
     }
 
     /// What commands change stays here for now: a script has asked for it.
-    void keepsQuiet(boolean wanted) {
-        isQuiet = wanted;
+    void keepsQuiet(boolean toReplicas, boolean toJournal) {
+        isQuiet = toReplicas;
+        skipsJournal = toJournal;
     }
 
     /// A master was deposed in the middle of a request that has changed data. All of those changes still end its
@@ -69,23 +78,50 @@ public final class Propagation {
 
     /// Bytes of heap that the changes take which are not appended yet, here or on a replica.
     long gatheredBytes() {
-        return HeapBudget.ofChanges(changes, gathered.bytes());
+        return HeapBudget.ofChanges(changes, gathered.bytes()) + journal.gatheredBytes();
     }
 
     /// Gathers what a command wants to be propagated.
     void gather(Invocation in) {
-        if (isQuiet || !isOpen()) {
+        boolean isOwn = !in.client().isUpstream();
+        boolean toHistory = isOwn && !isQuiet && isOpen();
+        boolean toJournal =
+                journal.takesChanges() && !skipsJournal && !in.spec().has(CommandFlag.PUBSUB);
+        if (!toHistory && !toJournal) {
             return;
         }
         int database = in.database().index();
-        List<byte[][]> instead = in.changes().toldInstead();
-        if (!instead.isEmpty()) {
-            for (byte[][] arguments : instead) {
-                gather(database, arguments);
+        List<byte[][]> instead =
+                toHistory && toJournal ? shared(in) : in.changes().toldInstead();
+        for (int i = 0; i < instead.size(); i++) {
+            if (toHistory) {
+                select(database);
+                gathered.add(instead.get(i));
             }
-        } else if (in.changes().areToldByRequest()) {
-            gather(database, in.request());
+            if (toJournal) {
+                journal.next(database, isOwn).add(instead.get(i));
+            }
         }
+        if (instead.isEmpty() && in.changes().areToldByRequest()) {
+            if (toHistory) {
+                select(database);
+                gathered.add(in.request());
+            }
+            if (toJournal) {
+                journal.next(database, isOwn).add(in.request());
+            }
+        }
+    }
+
+    /// What stands in the place of the request; a large request itself, so that it is copied once and not twice.
+    private static List<byte[][]> shared(Invocation in) {
+        Request request = in.request();
+        if (!in.changes().areToldByRequest() || request.argumentBytes() < (long) request.count() * SHARED_BYTES) {
+            return in.changes().toldInstead();
+        }
+        byte[][] arguments = new byte[request.count()][];
+        Arrays.setAll(arguments, request::bytes);
+        return List.<byte[][]>of(arguments);
     }
 
     public void gather(int database, byte[]... arguments) {
@@ -93,11 +129,9 @@ public final class Propagation {
             select(database);
             gathered.add(arguments);
         }
-    }
-
-    private void gather(int database, Request request) {
-        select(database);
-        gathered.add(request);
+        if (journal.takesChanges()) {
+            journal.next(database, false).add(arguments);
+        }
     }
 
     private void select(int database) {
@@ -118,6 +152,7 @@ public final class Propagation {
     /// @param separately several changes have nothing to do with one another
     /// @return whether there was anything
     public boolean commit(boolean separately) {
+        journal.commit(separately);
         if (changes == 0) {
             return false;
         }

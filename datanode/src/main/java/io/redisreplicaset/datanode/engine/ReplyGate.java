@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// Holds replies back until a quorum has what they tell of.
+/// Holds replies back until a quorum has what they tell of, and the append-only file where the [Journal] asks for it.
 ///
 /// The requirement of a reply is the offset of the history when it was made, for reads too: a read may show a
 /// write that is not committed yet. Replies are made in order of that offset, so one queue serves all clients, and
@@ -27,13 +27,17 @@ public final class ReplyGate {
                             + " connection and not answered is unknown\r\n")
                     .getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
-    private record Held(Client client, Outgoing reply, long bytes, long offset, long deadlineNanos) {}
+    private record Held(Client client, Outgoing reply, long bytes, long offset, long position, long deadlineNanos) {}
 
     private final Deque<Held> queue = new ArrayDeque<>();
     private long heldBytes;
     private boolean isOn;
     private long committedOffset;
     private long timeoutNanos;
+
+    // Positions of the journal.
+    private long awaitedPosition;
+    private long journaledPosition;
 
     /// Whether replies are held at all.
     public void on(boolean wanted) {
@@ -72,7 +76,7 @@ public final class ReplyGate {
         if (replies.length() == 0) {
             return;
         }
-        boolean mustWait = isOn && touchedData && offset > committedOffset;
+        boolean mustWait = touchedData && ((isOn && offset > committedOffset) || awaitedPosition > journaledPosition);
         if (!mustWait && client.heldBytes() == 0) {
             client.connection().send(replies.buffer(), 0, replies.length());
             return;
@@ -99,7 +103,7 @@ public final class ReplyGate {
 
     private void hold(Client client, byte[] bytes, int from, int length, long offset, long deadlineNanos) {
         Outgoing reply = client.connection().prepare(bytes, from, length);
-        Held held = new Held(client, reply, costOf(length), offset, deadlineNanos);
+        Held held = new Held(client, reply, costOf(length), offset, awaitedPosition, deadlineNanos);
         queue.addLast(held);
         client.addHeldBytes(held.bytes);
         heldBytes += held.bytes;
@@ -118,8 +122,31 @@ public final class ReplyGate {
         release(offset);
     }
 
+    /// Replies that are made from now on wait until the append-only file has the journal up to `position`.
+    void awaitJournal(long position) {
+        awaitedPosition = position;
+    }
+
+    /// The append-only file has the journal up to `position`, as safely as it was asked to.
+    public void journaled(long position) {
+        if (position > journaledPosition) {
+            journaledPosition = position;
+            release(isOn ? committedOffset : Long.MAX_VALUE);
+        }
+    }
+
+    /// Drops the replies that wait for the append-only file, with their connections: the disk has refused what they
+    /// tell of.
+    public void dropUnjournaled() {
+        while (!queue.isEmpty() && queue.getLast().position > journaledPosition) {
+            drop(queue.getLast().client);
+        }
+    }
+
     private void release(long offset) {
-        for (Held first = queue.peekFirst(); first != null && first.offset <= offset; first = queue.peekFirst()) {
+        for (Held first = queue.peekFirst();
+                first != null && first.offset <= offset && first.position <= journaledPosition;
+                first = queue.peekFirst()) {
             queue.removeFirst();
             free(first);
             first.reply.send();
@@ -141,7 +168,7 @@ public final class ReplyGate {
     /// came later would be taken for another one.
     void expire(long nowNanos) {
         for (Held first = queue.peekFirst();
-                first != null && nowNanos - first.deadlineNanos > 0;
+                isOn && first != null && nowNanos - first.deadlineNanos > 0;
                 first = queue.peekFirst()) {
             Client client = first.client;
             forget(client);

@@ -169,7 +169,8 @@ final class ScriptRun implements ScriptHost {
     }
 
     @Override
-    public void replicates(boolean wanted) {
-        core.propagation().keepsQuiet(!wanted);
+    public void replicates(boolean toReplicas, boolean toFile) {
+        // What a member loads from its file must be what its history says.
+        core.propagation().keepsQuiet(!toReplicas, in.node().membership().isMember() ? !toReplicas : !toFile);
     }
 }

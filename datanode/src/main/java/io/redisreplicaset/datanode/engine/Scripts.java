@@ -119,7 +119,7 @@ final class Scripts implements ScriptControl, InfoSource {
                 isBusy = false;
                 in.client().connection().readMore(true, StopReason.LONG_SCRIPT);
             }
-            core.propagation().keepsQuiet(false);
+            core.propagation().keepsQuiet(false, false);
             // The commands have spoken for themselves.
             in.propagateNothing();
         }

@@ -17,6 +17,7 @@
 ///   member                            this node as a member of its set
 ///   replication                       whom it follows and who follows it, together
 ///   upstream, replicas, shutdown      whom it follows; who follows it; the orderly end
+///   aof                               every change on the disk
 ///   snapshot                          the data, written out and read in
 ///   engine                            the turn
 /// ```
@@ -38,6 +39,7 @@
 /// | `FreedClients` | clients that have waited, and have sent more meanwhile |
 /// | `IdleClients` | `timeout`: clients that have asked for nothing for long |
 /// | [Propagation] | what commands changed, as bytes of the history |
+/// | [Journal] | the same on its way to the append-only file |
 /// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
 /// | [ReplyGate] | holds replies back until a quorum has what they tell of |
 /// | [OutputRoom] | what replies may take until they have left: who is slowed down, who is closed |

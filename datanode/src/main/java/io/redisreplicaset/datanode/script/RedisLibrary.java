@@ -247,7 +247,7 @@ final class RedisLibrary {
         if (wanted < REPLICATE_NOTHING || wanted > REPLICATE_ALL) {
             throw raised(call, "ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         }
-        host(call).replicates((wanted & REPLICATE_TO_REPLICAS) != 0);
+        host(call).replicates((wanted & REPLICATE_TO_REPLICAS) != 0, (wanted & REPLICATE_TO_FILE) != 0);
         return Call.nothing();
     }
 

@@ -20,6 +20,6 @@ public interface ScriptHost {
     /// @throws ScriptFailure there is no such command
     boolean mayRun(Request request);
 
-    /// Whether what the script changes from now on goes to replicas.
-    void replicates(boolean wanted);
+    /// Whether what the script changes from now on goes to replicas, and to the append-only file.
+    void replicates(boolean toReplicas, boolean toFile);
 }

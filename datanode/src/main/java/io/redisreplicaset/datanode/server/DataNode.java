@@ -35,6 +35,8 @@ import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.InfoSource;
 import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.aof.AofAtStart;
+import io.redisreplicaset.datanode.engine.aof.AppendOnlyFile;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParties;
@@ -45,7 +47,10 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.persistence.disk.DiskThread;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
+import io.redisreplicaset.datanode.persistence.disk.Volume;
 import io.redisreplicaset.datanode.persistence.disk.WalkThreads;
 import io.redisreplicaset.datanode.transport.Listeners;
 import io.redisreplicaset.datanode.transport.OwnerLoop;
@@ -71,7 +76,7 @@ final class DataNode {
     private final Optional<Membership> membership;
     private final Replication replication;
     private final SnapshotDisk disk;
-    private final SnapshotAtStart loading;
+    private final AofAtStart loading;
     private final Shutdown shutdown;
     private final Engine engine;
     private final Listeners listeners;
@@ -111,7 +116,10 @@ final class DataNode {
                 core,
                 new Replication.Ports(set, new UpstreamConnector(loop, settings), ReplicaFeed::of, walks, loads, disk));
         Snapshots snapshots = new Snapshots(core, walks, loads, replication);
-        loading = new SnapshotAtStart(core, loads, disk, exit);
+        SnapshotAtStart firstSnapshot = new SnapshotAtStart(core, loads, disk, exit);
+        AppendOnlyFile aof = appendOnlyFile(walks, loads);
+        aof.follow(config);
+        loading = new AofAtStart(aof, firstSnapshot, exit);
         shutdown = new Shutdown(core, loads, snapshots, disk, parties(), exit, replication::isReplica);
         admin = new Admin(core, loop, replication, membership);
         OomScore score = new OomScore(settings, log, replication::isReplica, Path.of("/proc/self/oom_score_adj"));
@@ -120,9 +128,10 @@ final class DataNode {
         MembershipControl control =
                 membership.map(present -> present.member().control()).orElseGet(NoMembership::new);
         TransferLinks transfers = new TransferLinks(loop);
-        List<EnginePart> parts = new ArrayList<>(List.of(walks, snapshots, loading, replication, transfers));
+        List<EnginePart> parts =
+                new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
         List<InfoSource> info = new ArrayList<>(
-                List.of(new ServerLines(loop.kind(), line.file()), snapshots, replication, transfers, shutdown));
+                List.of(new ServerLines(loop.kind(), line.file()), snapshots, aof, replication, transfers, shutdown));
         membership.ifPresent(present -> {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
@@ -202,6 +211,22 @@ final class DataNode {
         StringCommands.register(table);
         TransactionCommands.register(table);
         return table;
+    }
+
+    private AppendOnlyFile appendOnlyFile(SnapshotWalks walks, SnapshotLoads loads) {
+        Volume volume = new SystemVolume(new DiskThread("aof-sweeper"));
+        return new AppendOnlyFile(
+                core,
+                new AppendOnlyFile.Ports(
+                        volume,
+                        new DiskThread("aof-disk"),
+                        loop.tasks(),
+                        disk,
+                        walks,
+                        loads,
+                        this::engine,
+                        membership.isPresent()),
+                new NodeHistory(replication, membership.map(Membership::member)));
     }
 
     private ShutdownParties parties() {

@@ -29,6 +29,7 @@
 /// | `NodeView`, `NodeMetrics` | what was published last; the same as metrics |
 /// | `ServerLines` | what INFO tells of the process |
 /// | `LogWriter`, `StackTraceText` | the log; a stack trace in it |
+/// | `NodeHistory` | what the append-only file and the history know of each other |
 @NullMarked
 package io.redisreplicaset.datanode.server;
 

@@ -272,6 +272,12 @@ public final class EngineUnderTest {
     public EngineUnderTest replica() {
         EngineUnderTest replica = new EngineUnderTest(new Random(2));
         replica.clock.advanceMillis(clock.unixMillis() - replica.clock.unixMillis());
+        sendHistoryTo(replica);
+        return replica;
+    }
+
+    /// The same for a node that is there already.
+    public void sendHistoryTo(EngineUnderTest replica) {
         replica.surroundings.isReplica = true;
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
@@ -282,7 +288,6 @@ public final class EngineUnderTest {
                 throw new IllegalStateException("a replica can't apply the history: " + failed);
             }
         }
-        return replica;
     }
 
     /// As DEBUG DIGEST says.

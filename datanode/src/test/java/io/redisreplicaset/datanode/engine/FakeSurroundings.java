@@ -193,6 +193,11 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public int replicasSyncedTo(long offset) {
+            return 0;
+        }
+
+        @Override
         public int replicasAt(long offset) {
             return offset == 0 || replicasWithEverything > 0 ? replicasWithEverything : 0;
         }

@@ -100,7 +100,7 @@ final class ScriptUnderTest implements ScriptHost {
     }
 
     @Override
-    public void replicates(boolean wanted) {
-        called.add("replicates " + wanted);
+    public void replicates(boolean toReplicas, boolean toFile) {
+        called.add("replicates " + toReplicas);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A configuration that the nodes refuse.
 final class LocalConfigIT {
-    private static final String REFUSED = "config: {appendonly: \"yes\"}";
+    private static final String REFUSED = "config: {appendfsync: sometimes}";
     private static final String TAKEN = "config: {repl-backlog-size: 2mb}";
 
     @TempDir
@@ -67,7 +67,7 @@ final class LocalConfigIT {
     private static void awaitQuoted(RunningSet set, String beginning) {
         set.awaitThat("the words of the node", () -> {
             String reason = String.valueOf(set.status().phaseReason());
-            return reason.contains(beginning) && reason.contains("appendonly");
+            return reason.contains(beginning) && reason.contains("appendfsync");
         });
     }
 }

@@ -40,17 +40,17 @@ final class StatusReportTest {
         Scene scene = Scene.of(
                         SceneNode.master(0),
                         SceneNode.replica(1),
-                        SceneNode.replica(2).refusingToRun("appendonly: wanted no"))
+                        SceneNode.replica(2).refusingToRun("tls-port: wanted 0"))
                 .wanting(3);
 
         RedisReplicaSetStatus status = report(EMPTY, scene);
 
-        assertThat(status.phaseReason()).endsWith("; cache-2 ended with code 1: appendonly: wanted no");
+        assertThat(status.phaseReason()).endsWith("; cache-2 ended with code 1: tls-port: wanted 0");
         assertThat(status.conditions())
                 .filteredOn(condition -> condition.type() == ConditionType.READY)
                 .singleElement()
                 .satisfies(condition -> assertThat(condition.message())
-                        .isEqualTo("2 of 3 nodes are ready; cache-2 ended with code 1: appendonly: wanted no"));
+                        .isEqualTo("2 of 3 nodes are ready; cache-2 ended with code 1: tls-port: wanted 0"));
     }
 
     @Test

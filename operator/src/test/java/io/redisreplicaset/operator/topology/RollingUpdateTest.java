@@ -236,13 +236,13 @@ final class RollingUpdateTest {
     void a_replica_that_refuses_the_new_configuration_halts_the_update_at_once_and_in_its_own_words() {
         SetSketch set = SetSketch.running(3).record(record -> record.withUpdatingTo(Optional.of("r2")));
         set.revision = "r2";
-        set.node(2).refusesToRun("appendonly: wanted no").revision = "r2";
+        set.node(2).refusesToRun("tls-port: wanted 0").revision = "r2";
 
         assertThat(deleted(set)).isEmpty();
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        "cache-2 ended with code 1: appendonly: wanted no; no other node is touched until it serves",
+                        "cache-2 ended with code 1: tls-port: wanted 0; no other node is touched until it serves",
                         "cache-2"));
     }
 

@@ -56,6 +56,9 @@ public final class AdminCommands {
         table.add(admin("bgsave", -1, "1.0.0", "Writes the data to disk in the background.")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(AdminCommands::bgSave));
+        table.add(admin("bgrewriteaof", 1, "1.0.0", "Writes the append-only file anew, in the background.")
+                .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
+                .runs(in -> in.reply().simple(in.node().appendOnly().rewrite(in.isInTransaction()))));
         table.add(admin("lastsave", 1, "1.0.0", "When the data was last written to disk.")
                 .flags(LOADING, STALE, FAST)
                 .runs(in -> in.reply().integer(in.node().snapshots().lastSaveSeconds())));

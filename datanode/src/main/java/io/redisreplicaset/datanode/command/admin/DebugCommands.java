@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ValueType;
@@ -65,6 +66,8 @@ final class DebugCommands {
             case "populate" -> populate(in);
             case "protocol" -> DebugProtocol.reply(in);
             case "reload" -> reload(in);
+            case "loadaof" -> loadAppendOnlyFile(in);
+            case "aof-flush-sleep" -> delayAppends(in);
             case "replicate" -> replicate(in);
             case "change-repl-id" -> {
                 in.node().replication().changeId();
@@ -207,6 +210,20 @@ final class DebugCommands {
         in.reply().ok();
     }
 
+    private static void loadAppendOnlyFile(Invocation in) {
+        if (in.isInTransaction()) {
+            throw new ErrorReply("ERR Command not allowed inside a transaction");
+        }
+        in.client().park(new Parking.ForDisk(in.node().appendOnly().reload()));
+    }
+
+    private static void delayAppends(Invocation in) {
+        require(in, 3);
+        long micros = in.whole(2, 0, MAX_SLEEP_SECONDS * 1_000_000L, "ERR value is out of range");
+        in.node().appendOnly().delayWrites(micros * 1000);
+        in.reply().ok();
+    }
+
     private static void replicate(Invocation in) {
         require(in, 3);
         byte[][] arguments = new byte[in.count() - 2][];
@@ -219,6 +236,8 @@ final class DebugCommands {
 
     private static void help(Invocation in) {
         HelpText.reply(in, """
+                AOF-FLUSH-SLEEP <microseconds>
+                    Pause between two writes to the append-only file.
                 ASSERT
                     End the process at once, as a crash would.
                 CHANGE-REPL-ID
@@ -231,6 +250,8 @@ final class DebugCommands {
                     A hash over the value of each key.
                 ERROR <string>
                     Reply with an error of these words.
+                LOADAOF
+                    Drop the data and read it again from the append-only file.
                 LOG <message>
                     Write a line into the log.
                 REPLICATE <string>

@@ -19,11 +19,12 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.resp.RespWriter;
 
 /// REPLICAOF, PSYNC, REPLCONF, ROLE, WAIT, and REPLICASET for nodes of a set.
 public final class ReplicationCommands {
     /// Longer than any process lives, and still a number of nanoseconds.
-    private static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;
+    static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;
 
     private ReplicationCommands() {}
 
@@ -50,6 +51,10 @@ public final class ReplicationCommands {
                 .docs("generic", "3.0.0", "Waits until replicas have what this client wrote.")
                 .flags(NOSCRIPT)
                 .runs(ReplicationCommands::await));
+        table.add(named("waitaof", 4)
+                .docs("generic", "7.2.0", "Waits until what this client wrote is fsynced, here and on replicas.")
+                .flags(NOSCRIPT)
+                .runs(WaitAofCommand::run));
         table.add(replication("replicaset", -2, "7.0.0", "Between the operator and the nodes of a set.")
                 .flags(STEERS, ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
                 .runs(in -> in.node().membership().run(in)));
@@ -98,7 +103,20 @@ public final class ReplicationCommands {
             return;
         }
         long deadline = timeoutMillis == 0 ? Long.MAX_VALUE : in.nowNanos() + timeoutMillis * 1_000_000;
-        in.client().park(new Parking.ForAcks(offset, (int) Math.min(wanted, Integer.MAX_VALUE), deadline));
+        in.client().park(new Parking.ForAcks(new Copies(replication, offset, wanted), deadline));
         replication.requestAcks();
+    }
+
+    /// What WAIT waits for.
+    private record Copies(ReplicationControl replication, long offset, long wanted) implements Parking.LateAnswer {
+        @Override
+        public boolean isKnown() {
+            return replication.replicasAt(offset) >= wanted;
+        }
+
+        @Override
+        public void write(RespWriter reply) {
+            reply.integer(replication.replicasAt(offset));
+        }
     }
 }

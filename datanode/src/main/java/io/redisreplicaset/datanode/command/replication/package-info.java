@@ -3,6 +3,7 @@
 /// | file | duty |
 /// |---|---|
 /// | [ReplicationCommands] | all of them |
+/// | `WaitAofCommand` | WAITAOF |
 @NullMarked
 package io.redisreplicaset.datanode.command.replication;
 

@@ -106,6 +106,10 @@ public final class ReplicaOptions {
     private static void ack(Invocation in, int index, ReplicaPeer peer, Effects effects) {
         // From anybody else it means nothing, and like all acks it is not answered.
         if (in.client().isReplica() && in.request().isLong(index + 1)) {
+            boolean hasFile = in.count() > index + 3
+                    && in.is(index + 2, "fack")
+                    && in.request().isLong(index + 3);
+            peer.syncedOffset = hasFile ? in.request().asLong(index + 3) : -1;
             effects.acked(peer, in.request().asLong(index + 1));
         }
     }

@@ -28,6 +28,9 @@ public final class ReplicaPeer {
     /// Where it wants no keys: functions all the same.
     boolean wantsFunctions;
 
+    /// Up to where its append-only file is fsynced; -1 where it has none.
+    long syncedOffset = -1;
+
     @Nullable
     public ReplicaHello hello;
 

@@ -275,6 +275,12 @@ public final class ReplicaRoster {
         return AckLedger.holding(sessions(), offset);
     }
 
+    /// Replicas that said their append-only file is fsynced up to `offset`.
+    public int syncedTo(long offset) {
+        return (int)
+                attached.stream().filter(peer -> peer.syncedOffset >= offset).count();
+    }
+
     /// Replicas that count for `min-replicas-to-write`.
     public int good() {
         return AckLedger.good(

@@ -123,6 +123,7 @@ public final class Replication
 
     /// The data and its history are about to be replaced.
     private void letGoOfReaders() {
+        core.journal().file().dataIsReplaced();
         roster.dropAll();
         Engine present = engine;
         if (present != null) {
@@ -322,6 +323,11 @@ public final class Replication
     }
 
     @Override
+    public int replicasSyncedTo(long offset) {
+        return roster.syncedTo(offset);
+    }
+
+    @Override
     public void requestAcks() {
         acksAreWanted = true;
     }
@@ -343,6 +349,7 @@ public final class Replication
 
     @Override
     public void disownHistory() {
+        core.journal().file().dataIsReplaced();
         lineage.renew();
         roster.dropAll();
     }

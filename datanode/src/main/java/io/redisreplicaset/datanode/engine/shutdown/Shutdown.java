@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.shutdown;
 
+import io.redisreplicaset.datanode.command.AppendOnlyControl;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.NodeControl.SaveOnExit;
 import io.redisreplicaset.datanode.config.Directives;
@@ -202,6 +203,7 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
         // Requests that are still read in this turn must change nothing: they would be answered and lost.
         parties.writes().hold(true);
         reportReplicas();
+        flushAppendOnlyFile();
         snapshots.cancelAll("the node is shutting down");
         if (core.isLoading()) {
             // What is half loaded must not take the place of what is on disk.
@@ -217,16 +219,28 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
         leave(0);
     }
 
+    private void flushAppendOnlyFile() {
+        AppendOnlyControl file = core.journal().file();
+        if (file.awaitsFirstBase() && !isForced) {
+            throw refuse("Writing initial AOF, can't exit.");
+        }
+        file.flushForExit(save != SaveOnExit.NEVER);
+    }
+
+    private ErrorReply refuse(String why) {
+        core.log().warning(why);
+        core.log().warning("Errors trying to shut down the server. Check the logs for more information.");
+        goOn();
+        return new ErrorReply(REFUSAL);
+    }
+
     private void saveOrGoOn() {
         core.log().notice("Saving the final RDB snapshot before exiting.");
         try {
             snapshots.save();
         } catch (IOException refused) {
             if (!isForced) {
-                core.log().warning("Error trying to save the DB, can't exit.");
-                core.log().warning("Errors trying to shut down the server. Check the logs for more information.");
-                goOn();
-                throw new ErrorReply(REFUSAL);
+                throw refuse("Error trying to save the DB, can't exit.");
             }
             core.log().warning("Error trying to save the DB. Exit anyway.");
         }

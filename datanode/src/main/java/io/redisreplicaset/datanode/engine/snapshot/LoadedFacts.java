@@ -14,4 +14,9 @@ public record LoadedFacts(
         Optional<HistoryPlace> place, Optional<String> marker, String release, long createdSeconds, long memoryBytes) {
     /// There was no snapshot.
     public static final LoadedFacts NONE = new LoadedFacts(Optional.empty(), Optional.empty(), "unknown", -1, -1);
+
+    /// The same for data that stand elsewhere in their history.
+    public LoadedFacts at(Optional<HistoryPlace> itsPlace, Optional<String> itsMarker) {
+        return new LoadedFacts(itsPlace, itsMarker, release, createdSeconds, memoryBytes);
+    }
 }

@@ -9,6 +9,6 @@ public interface Saves {
     /// @throws IOException it could not be written
     void save() throws IOException;
 
-    /// Why the last save failed, in plain words; empty where it did not.
+    /// Why the last save, or write to the append-only file, failed, in plain words; empty where it did not.
     String trouble();
 }

@@ -30,7 +30,7 @@ final class SnapshotInfo {
         lines.add("loading", core.isLoading()).add("async_loading", isAside && !core.isLoading());
         progress(lines, walks.progress());
         lines.add("rdb_changes_since_last_save", core.stats().dirty)
-                .add("rdb_bgsave_in_progress", !walks.isIdle())
+                .add("rdb_bgsave_in_progress", walks.isShared())
                 .add("rdb_last_save_time", status.lastGoodSeconds())
                 .add("rdb_last_bgsave_status", status.lastFailed() ? "err" : "ok")
                 .add("rdb_last_bgsave_time_sec", status.lastDurationSeconds())
@@ -39,7 +39,6 @@ final class SnapshotInfo {
                 .add("rdb_last_cow_size", status.lastChangedBytes())
                 .add("rdb_last_load_keys_expired", loads.lastExpiredKeys())
                 .add("rdb_last_load_keys_loaded", loads.lastLoadedKeys());
-        appendOnlyFile(lines);
         if (load != null) {
             loading(lines, load);
         }
@@ -53,22 +52,6 @@ final class SnapshotInfo {
                 .add("current_fork_perc", percent(walk.keysWritten(), walk.keys()))
                 .add("current_save_keys_processed", walk.keysWritten())
                 .add("current_save_keys_total", walk.keys());
-    }
-
-    /// There is none in this release: it is off.
-    private static void appendOnlyFile(InfoReport.Lines lines) {
-        lines.add("aof_enabled", 0)
-                .add("aof_rewrite_in_progress", 0)
-                .add("aof_rewrite_scheduled", 0)
-                .add("aof_last_rewrite_time_sec", -1)
-                .add("aof_current_rewrite_time_sec", -1)
-                .add("aof_last_bgrewrite_status", "ok")
-                .add("aof_rewrites", 0)
-                .add("aof_rewrites_consecutive_failures", 0)
-                .add("aof_last_write_status", "ok")
-                .add("aof_last_cow_size", 0)
-                .add("module_fork_in_progress", 0)
-                .add("module_fork_last_cow_size", 0);
     }
 
     private void loading(InfoReport.Lines lines, SnapshotLoad load) {

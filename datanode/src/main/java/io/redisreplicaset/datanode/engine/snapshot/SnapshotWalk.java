@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.SnapshotEndedException;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.persistence.disk.WalkWorker;
-import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
+import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ final class SnapshotWalk implements WalkWorker.Walk {
     private static final long NAP_NANOS = 10_000_000;
 
     private final KeyspaceReader keyspace;
-    private final RdbWriter writer;
+    private final KeyWriter writer;
     private final SnapshotTarget target;
     private final WalkWorker worker;
     private final Runnable news;
@@ -70,7 +70,7 @@ final class SnapshotWalk implements WalkWorker.Walk {
     /// @param writer holds the head of the snapshot
     /// @param worker for pauses
     /// @param news gives the owner a turn in which it looks at [#stage]
-    SnapshotWalk(KeyspaceReader keyspace, RdbWriter writer, SnapshotTarget target, WalkWorker worker, Runnable news) {
+    SnapshotWalk(KeyspaceReader keyspace, KeyWriter writer, SnapshotTarget target, WalkWorker worker, Runnable news) {
         this.keyspace = keyspace;
         this.writer = writer;
         this.target = target;

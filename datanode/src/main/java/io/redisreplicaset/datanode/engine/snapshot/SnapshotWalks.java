@@ -8,11 +8,14 @@ import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.persistence.disk.WalkWorker;
+import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,13 @@ public final class SnapshotWalks implements EnginePart {
         void failed(SnapshotFailure why);
     }
 
+    /// Somebody who has a walk of its own, with its own format and file.
+    public interface SoleUser {
+        void written();
+
+        void failed(SnapshotFailure why);
+    }
+
     /// Where changes came too fast for a snapshot, the next one that nobody asked for by name waits so long.
     private static final long REST_NANOS = 5_000_000_000L;
 
@@ -59,7 +69,7 @@ public final class SnapshotWalks implements EnginePart {
     /// What is known of the walk that goes on.
     private static final class Running {
         final SnapshotWalk walk;
-        final SharedSnapshotFile file;
+        final @Nullable SharedSnapshotFile file;
         final List<User> users;
         final SnapshotPatience patience;
         final long keys;
@@ -67,12 +77,16 @@ public final class SnapshotWalks implements EnginePart {
         long heldBytes;
         boolean isHurried;
 
+        /// In the place of `file` and `users`.
+        @Nullable
+        SoleUser soleUser;
+
         /// Not as long as all threads that may walk are busy with walks that were given up.
         boolean hasThread;
 
         Running(
                 SnapshotWalk walk,
-                SharedSnapshotFile file,
+                @Nullable SharedSnapshotFile file,
                 List<User> users,
                 SnapshotPatience patience,
                 long keys,
@@ -132,16 +146,33 @@ public final class SnapshotWalks implements EnginePart {
                 joined.add(user);
             }
         }
-        RdbWriter writer = writer(core, facts);
+        start(walk(writer(core, facts), file, file, joined));
+    }
+
+    /// Begins a walk over this instant for one user alone, between two commands. None goes on.
+    public void beginFor(SoleUser user, KeyWriter writer, SnapshotTarget target) {
+        Running begun = walk(writer, target, null, new ArrayList<>());
+        begun.soleUser = user;
+        start(begun);
+    }
+
+    /// Whether the walk that goes on writes a snapshot to be saved or sent.
+    boolean isShared() {
+        return running != null && running.soleUser == null;
+    }
+
+    private Running walk(
+            KeyWriter writer, SnapshotTarget target, @Nullable SharedSnapshotFile file, List<User> joined) {
+        core.stats().walks++;
         long budgetBytes = budget.getAsLong();
         KeyspaceReader keyspace = new KeyspaceReader(memory.beginSnapshot(budgetBytes));
-        SnapshotWalk walk = new SnapshotWalk(keyspace, writer, file, worker, () -> owner.execute(this::settle));
+        SnapshotWalk walk = new SnapshotWalk(keyspace, writer, target, worker, () -> owner.execute(this::settle));
         SnapshotPatience patience = new SnapshotPatience(core.clock().nanos());
         Running begun =
                 new Running(walk, file, joined, patience, core.keyspace().size(), budgetBytes);
         running = begun;
         walk.keyDelay(keyDelayNanos());
-        start(begun);
+        return begun;
     }
 
     /// To be tried again and again: flushes in quick succession each leave a walk behind that has yet to notice.
@@ -152,7 +183,7 @@ public final class SnapshotWalks implements EnginePart {
     }
 
     /// A writer that has written the head, with all that a snapshot tells of its instant beside the data.
-    static RdbWriter writer(EngineCore core, SnapshotFacts facts) {
+    public static RdbWriter writer(EngineCore core, SnapshotFacts facts) {
         Settings settings = core.settings();
         RdbWriter writer =
                 new RdbWriter(settings.isOn(Directives.RDB_COMPRESSION), settings.isOn(Directives.RDB_CHECKSUM));
@@ -192,7 +223,12 @@ public final class SnapshotWalks implements EnginePart {
 
     private void tell(Running ended) {
         switch (ended.walk.end()) {
-            case SnapshotWalk.End.Whole() -> ended.users.forEach(user -> user.written(ended.file));
+            case SnapshotWalk.End.Whole() -> {
+                ended.users.forEach(user -> user.written(Objects.requireNonNull(ended.file)));
+                if (ended.soleUser != null) {
+                    ended.soleUser.written();
+                }
+            }
             case SnapshotWalk.End.Ended() -> {
                 restsUntilNanos = core.clock().nanos() + REST_NANOS;
                 tell(ended, SnapshotFailure.NO_MEMORY);
@@ -205,12 +241,23 @@ public final class SnapshotWalks implements EnginePart {
 
     private static void tell(Running ended, SnapshotFailure why) {
         ended.users.forEach(user -> user.failed(why));
+        if (ended.soleUser != null) {
+            ended.soleUser.failed(why);
+        }
     }
 
     /// One of those whom the walk serves needs it no more. Without any it ends.
     public void leave(User user) {
         Running present = running;
         if (present != null && present.users.remove(user) && present.users.isEmpty()) {
+            end(present);
+        }
+    }
+
+    /// Ends the walk of this user, if it goes on.
+    public void leave(SoleUser user) {
+        Running present = running;
+        if (present != null && user.equals(present.soleUser)) {
             end(present);
         }
     }
@@ -231,7 +278,9 @@ public final class SnapshotWalks implements EnginePart {
     /// The file goes as soon as the second thread notices.
     private void end(Running present) {
         running = null;
-        present.file.keepNot();
+        if (present.file != null) {
+            present.file.keepNot();
+        }
         present.walk.cancel();
         endMemory(present);
     }
@@ -239,7 +288,7 @@ public final class SnapshotWalks implements EnginePart {
     /// Comes back when no walk goes on. The loop stands still meanwhile, and so do the data.
     ///
     /// @throws IOException the waiting was interrupted
-    void awaitEnd() throws IOException {
+    public void awaitEnd() throws IOException {
         for (Running present = running; present != null; present = running) {
             start(present);
             // All others wait for it.
@@ -311,7 +360,7 @@ public final class SnapshotWalks implements EnginePart {
     }
 
     /// What the last snapshot has cost, or the present one so far.
-    long lastHeldBytes() {
+    public long lastHeldBytes() {
         return lastHeldBytes;
     }
 

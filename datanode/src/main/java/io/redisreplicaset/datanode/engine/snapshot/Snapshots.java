@@ -221,7 +221,9 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
 
     @Override
     public String trouble() {
-        return status.trouble();
+        return core.journal().trouble().isEmpty()
+                ? status.trouble()
+                : core.journal().trouble();
     }
 
     /// Whether the data is worth a save at the end of the process.

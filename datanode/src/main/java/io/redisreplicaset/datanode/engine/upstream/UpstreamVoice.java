@@ -64,10 +64,15 @@ final class UpstreamVoice {
     void ack(UpstreamConnection to, long offset, boolean isMember) {
         isAckWanted = false;
         writer.clear();
-        writer.array(3);
+        long syncedOffset = core.journal().file().syncedOffset();
+        writer.array(syncedOffset < 0 ? 3 : 5);
         writer.bulk("REPLCONF");
         writer.bulk("ACK");
         writer.bulk(offset);
+        if (syncedOffset >= 0) {
+            writer.bulk("FACK");
+            writer.bulk(syncedOffset);
+        }
         if (isMember) {
             membership.ack().ifPresent(this::writeMemberAck);
         }

@@ -16,6 +16,10 @@
 /// | [SnapshotFile], `WriteBehind` | a file under a temporary name, and its way from memory to the disk |
 /// | [DiskWorker], [DiskThread], [DiskReason] | who waits for the disk, and why it refused |
 /// | [WalkWorker], [WalkThreads] | who walks over the data of an instant |
+/// | [AofFolder], [AofPart] | the files of the append-only file; one of them as it was found |
+/// | [AofBase], `AofIncrement` | its base while a walk writes it; the part that grows |
+/// | [Volume], [SystemVolume] | the calls by which these change a file system; that of this machine |
+/// | [UncertainDiskException] | a failure after which a file must not be continued |
 /// | `LinuxCalls` | what Java can't tell Linux |
 /// | [SnapshotBlocks] | the bytes of a snapshot on their way in, block after block |
 /// | `AwaitedSnapshotBlocks` | the same, read on the thread that takes them |

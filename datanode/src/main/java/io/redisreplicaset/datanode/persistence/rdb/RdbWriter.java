@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// The version is 10 and the types are the plain ones, which every peer since Redis 7.0 loads; but where fields of a
 /// hash expire it is 12, which Redis knows since 7.4, and an older one refuses.
-public final class RdbWriter {
+public final class RdbWriter implements KeyWriter {
     /// Of the format, as every peer since Redis 7.0 reads it.
     public static final int VERSION = 10;
 
@@ -37,15 +37,18 @@ public final class RdbWriter {
     }
 
     /// What was written and not yet drained: the first [#size] bytes.
+    @Override
     public byte[] buffer() {
         return out.buffer();
     }
 
+    @Override
     public int size() {
         return out.size();
     }
 
     /// The buffer's content was taken.
+    @Override
     public void drained() {
         sum();
         out.clear();
@@ -80,11 +83,13 @@ public final class RdbWriter {
     }
 
     /// A library of functions.
+    @Override
     public void library(byte[] source) {
         LibraryRecord.write(out, source);
     }
 
     /// The next entry is of this database. All of its entries come one after the other.
+    @Override
     public void database(int index, long keys, long expiring) {
         if (index == database) {
             return;
@@ -100,6 +105,7 @@ public final class RdbWriter {
     /// Writes a key with its value, or the beginning of one that is long: then [#hasRest].
     ///
     /// @param key as it is or was; it must stay so until there is no rest
+    @Override
     public void entry(StoredKey key) {
         if (rest != null || database == NO_DATABASE) {
             throw new IllegalStateException(
@@ -121,17 +127,20 @@ public final class RdbWriter {
     }
 
     /// Whether the last entry is not written to its end: nothing else may be written before.
+    @Override
     public boolean hasRest() {
         return rest != null;
     }
 
     /// Writes about so much more of the last entry.
+    @Override
     public void writeRest(int maxBytes) {
         if (rest != null && rest.write(out, maxBytes)) {
             rest = null;
         }
     }
 
+    @Override
     public void end() {
         if (rest != null) {
             throw new IllegalStateException("the end inside of an entry");

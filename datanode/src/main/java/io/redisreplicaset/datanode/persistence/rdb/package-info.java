@@ -21,6 +21,7 @@
 /// | file | duty |
 /// |---|---|
 /// | [RdbReader], [RdbVisitor] | reads a snapshot; hears what it holds |
+/// | [KeyWriter] | what a walk over the data needs of a format |
 /// | [RdbWriter], `ValueRest` | writes one; what is left of a value too long to be written at once |
 /// | [ValuePayload], [LibrariesPayload] | one value by itself; libraries of functions by themselves |
 /// | [RdbFormatException] | the bytes are no snapshot that this node can hold |

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /// A client that sends commands of every kind that writes, drawn at random. A new command needs a pattern here.
-final class RandomWrites {
+public final class RandomWrites {
     /// In a pattern, `@list` is one of the keys for lists, and `$word` is drawn by [#word]. What stands behind `...` is
     /// repeated: mostly once, sometimes so often that a value outgrows its packed form.
     private static final List<String> USUAL = patterns("""
@@ -72,7 +72,7 @@ final class RandomWrites {
     private final ClientUnderTest client;
     private final RandomGenerator random;
 
-    RandomWrites(EngineUnderTest node, RandomGenerator random) {
+    public RandomWrites(EngineUnderTest node, RandomGenerator random) {
         this.node = node;
         this.client = node.client();
         this.random = random;
@@ -87,7 +87,7 @@ final class RandomWrites {
     }
 
     /// Sends one command, in a transaction so that it never blocks.
-    void next() {
+    public void next() {
         int draw = random.nextInt(3000);
         String[] words = words(oneOf(draw == 0 ? FLUSHES : draw < 120 ? RARE : USUAL));
         client.send("MULTI");

@@ -1,0 +1,57 @@
+package io.redisreplicaset.datanode.command.replication;
+
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.Parking;
+import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.util.function.BooleanSupplier;
+
+/// WAITAOF, of Redis 7.2: waits until what a client wrote is fsynced, here and on replicas.
+final class WaitAofCommand implements Parking.LateAnswer {
+    private final ReplicationControl replication;
+    private final BooleanSupplier isSyncedHere;
+    private final long offset;
+    private final boolean wantsLocal;
+    private final long wantedReplicas;
+
+    private WaitAofCommand(Invocation in, boolean wantsLocal, long wantedReplicas) {
+        this.replication = in.node().replication();
+        this.isSyncedHere = in.node().appendOnly().syncSoon();
+        this.offset = in.client().lastWriteOffset();
+        this.wantsLocal = wantsLocal;
+        this.wantedReplicas = wantedReplicas;
+    }
+
+    static void run(Invocation in) {
+        boolean wantsLocal = in.whole(1, 0, 1, "ERR value is out of range, value must between 0 and 1") == 1;
+        int replicas = (int) in.whole(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
+        long timeoutMillis = Math.min(in.timeoutMillis(3), ReplicationCommands.LONGEST_WAIT_MILLIS);
+        if (in.node().replication().isReplica()) {
+            throw new ErrorReply("ERR WAITAOF cannot be used with replica instances.");
+        }
+        if (wantsLocal && !in.node().settings().isOn(Directives.APPEND_ONLY)) {
+            throw new ErrorReply("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+        }
+        WaitAofCommand wait = new WaitAofCommand(in, wantsLocal, replicas);
+        if (wait.isKnown() || in.isInTransaction()) {
+            wait.write(in.reply());
+            return;
+        }
+        long deadline = timeoutMillis == 0 ? Long.MAX_VALUE : in.nowNanos() + timeoutMillis * 1_000_000;
+        in.client().park(new Parking.ForAcks(wait, deadline));
+    }
+
+    @Override
+    public boolean isKnown() {
+        return (!wantsLocal || isSyncedHere.getAsBoolean()) && replication.replicasSyncedTo(offset) >= wantedReplicas;
+    }
+
+    @Override
+    public void write(RespWriter reply) {
+        reply.array(2);
+        reply.integer(isSyncedHere.getAsBoolean() ? 1 : 0);
+        reply.integer(replication.replicasSyncedTo(offset));
+    }
+}

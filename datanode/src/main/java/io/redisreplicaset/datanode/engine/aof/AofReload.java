@@ -1,0 +1,83 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import io.redisreplicaset.datanode.command.Parking;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/// DEBUG LOADAOF: the data are dropped and come back from the file, while the client that asked waits.
+final class AofReload implements Parking.LateAnswer {
+    private final AppendOnlyFile file;
+    private @Nullable AofReplay replay;
+    private boolean isOver;
+    private String failure = "";
+
+    AofReload(AppendOnlyFile file) {
+        this.file = file;
+    }
+
+    void turn() {
+        if (isOver) {
+            return;
+        }
+        try {
+            if (replay == null) {
+                replay = begin();
+            }
+            if (replay.turn()) {
+                if (file.writer.stage() == AofWriter.Stage.LISTED) {
+                    file.ports.worker().await(file.writer.folder()::resume);
+                    file.writer.resume();
+                }
+                file.core.log().warning("Append Only File loaded by DEBUG LOADAOF");
+                end("");
+            }
+        } catch (IOException | AofReplay.Failure failed) {
+            end(String.valueOf(failed.getMessage()));
+            if (replay != null) {
+                // The data are a part of what the file holds: it is neither continued nor replaced by them.
+                file.core.settings().set(Directives.APPEND_ONLY, false);
+                file.writer.turnOff();
+                file.core.log().warning("DEBUG LOADAOF failed, and appendonly is turned off: " + failure);
+            }
+        }
+    }
+
+    private AofReplay begin() throws IOException {
+        file.rewrites.cancel("the file is loaded");
+        if (!file.writer.flush()) {
+            throw new IOException("the disk does not take the last changes");
+        }
+        return new AofReplay(file, AofReplay.survey(file));
+    }
+
+    void cancel() {
+        if (!isOver) {
+            end("the data is replaced by that of the upstream");
+        }
+    }
+
+    private void end(String why) {
+        isOver = true;
+        failure = why;
+        if (replay != null) {
+            replay.close();
+            file.core.loading(false);
+        }
+    }
+
+    @Override
+    public boolean isKnown() {
+        return isOver;
+    }
+
+    @Override
+    public void write(RespWriter reply) {
+        if (failure.isEmpty()) {
+            reply.ok();
+        } else {
+            reply.error("ERR Error trying to load the append-only file: " + failure);
+        }
+    }
+}

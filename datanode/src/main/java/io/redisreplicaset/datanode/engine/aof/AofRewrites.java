@@ -1,0 +1,289 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.engine.aof.AofWriter.Stage;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
+import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
+import io.redisreplicaset.datanode.persistence.disk.AofBase;
+import io.redisreplicaset.datanode.persistence.disk.AofFolder;
+import io.redisreplicaset.datanode.persistence.disk.DiskReason;
+import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/// New bases of the append-only file: when one is due, and its way into the manifest.
+///
+/// ```
+///   idle --asked for, grown, no base--> the walk writes the base  --.
+///                                       the increment is split    --+--> the manifest lists both --> idle
+/// ```
+final class AofRewrites {
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    /// The pause after a failure doubles. Writes may be refused while there is no base, so it stays short then.
+    private static final long LONGEST_PAUSE_WITHOUT_BASE_SECONDS = 8;
+
+    /// Each other failure leaves one more increment behind.
+    private static final long LONGEST_PAUSE_SECONDS = 3600;
+
+    private final EngineCore core;
+    private final AppendOnlyFile.Ports ports;
+    private final SnapshotWalks walks;
+    private final AofWriter writer;
+
+    private @Nullable Rewrite running;
+    private boolean isAsked;
+    private long begun;
+    private int failures;
+    private long failedNanos;
+    private long lastSeconds = -1;
+    private long lastHeldBytes;
+    private long baseBytes;
+
+    private static final class Rewrite implements SnapshotWalks.SoleUser {
+        final AofBase base;
+        final boolean isSnapshot;
+        final long beganNanos;
+        boolean isSplit;
+        boolean isWritten;
+        boolean isBeingListed;
+
+        @Nullable
+        SnapshotFailure failure;
+
+        Rewrite(AofBase base, boolean isSnapshot, long beganNanos) {
+            this.base = base;
+            this.isSnapshot = isSnapshot;
+            this.beganNanos = beganNanos;
+        }
+
+        @Override
+        public void written() {
+            isWritten = true;
+        }
+
+        @Override
+        public void failed(SnapshotFailure why) {
+            failure = why;
+        }
+    }
+
+    AofRewrites(EngineCore core, AppendOnlyFile.Ports ports, AofWriter writer) {
+        this.core = core;
+        this.ports = ports;
+        this.walks = ports.walks();
+        this.writer = writer;
+    }
+
+    /// Whether a rewrite runs, or begins at the end of this turn.
+    boolean isInProgress() {
+        return running != null || (isAsked && mayBegin());
+    }
+
+    void ask() {
+        isAsked = true;
+    }
+
+    /// Growth is measured from the present size.
+    void noteSize() {
+        baseBytes = writer.folder().bytes();
+    }
+
+    long baseBytes() {
+        return baseBytes;
+    }
+
+    // ------------------------------------------------------------------ when
+
+    private boolean mayBegin() {
+        return running == null && walks.isIdle() && !core.isLoading();
+    }
+
+    void tick(long nowNanos) {
+        boolean lacksBase = writer.stage() == Stage.WITHOUT_BASE;
+        long longest = lacksBase ? LONGEST_PAUSE_WITHOUT_BASE_SECONDS : LONGEST_PAUSE_SECONDS;
+        long pauseSeconds = Math.min(longest, (1L << Math.min(failures, Integer.SIZE)) / 2);
+        if (!mayBegin() || !walks.mayBegin(nowNanos) || nowNanos - failedNanos < pauseSeconds * SECOND_NANOS) {
+            return;
+        }
+        isAsked |= lacksBase || hasGrown();
+    }
+
+    private boolean hasGrown() {
+        long percent = core.settings().whole(Directives.AOF_REWRITE_PERCENT);
+        long bytes = writer.folder().bytes();
+        return writer.stage() == Stage.LISTED
+                && core.journal().trouble().isEmpty()
+                && percent > 0
+                && bytes > core.settings().whole(Directives.AOF_REWRITE_MIN_BYTES)
+                && (bytes - baseBytes) * 100 / Math.max(1, baseBytes) >= percent;
+    }
+
+    boolean wantsTurn() {
+        return isAsked && mayBegin();
+    }
+
+    void endOfTurn() {
+        advance();
+        if (wantsTurn()) {
+            begin();
+        }
+    }
+
+    // ------------------------------------------------------------------ the way
+
+    /// Between two commands, while no walk goes on.
+    void begin() {
+        if (!core.journal().trouble().isEmpty()) {
+            // The increment may never take what waits for it, while a new file does.
+            writer.awaitBase(core.journal().trouble());
+        }
+        Settings settings = core.settings();
+        // Commands can't tell all of a stream, and a member must come back with exactly what it held.
+        boolean isSnapshot = settings.isOn(Directives.AOF_USE_RDB_PREAMBLE) || ports.isMember();
+        AofBase base = writer.folder().newBase(++begun, settings.isOn(Directives.AOF_INCREMENTAL_FSYNC));
+        Rewrite rewrite = new Rewrite(base, isSnapshot, core.clock().nanos());
+        running = rewrite;
+        isAsked = false;
+        core.log()
+                .notice("Background append only file rewriting started by pid "
+                        + ProcessHandle.current().pid());
+        writer.split(() -> rewrite.isSplit = true, refused -> fail(rewrite, DiskReason.of(refused)));
+        walks.beginFor(rewrite, isSnapshot ? SnapshotWalks.writer(core, writer.history()) : commands(), base);
+    }
+
+    private KeyWriter commands() {
+        CommandWriter commands = new CommandWriter();
+        if (core.settings().isOn(Directives.AOF_TIMESTAMPS)) {
+            commands.annotate(core.clock().unixMillis() / 1000);
+        }
+        core.functions().write(commands);
+        return commands;
+    }
+
+    private void advance() {
+        Rewrite rewrite = running;
+        if (rewrite == null) {
+            return;
+        }
+        SnapshotFailure failure = rewrite.failure;
+        if (failure != null && failure.kind() == SnapshotFailure.Kind.CANCELLED) {
+            cancel(failure.reason());
+        } else if (failure != null) {
+            fail(rewrite, failure.reason());
+        } else if (writer.stage() == Stage.WITHOUT_BASE) {
+            fail(rewrite, "the changes since its beginning could not be written");
+        } else if (rewrite.isSplit && rewrite.isWritten && !rewrite.isBeingListed) {
+            rewrite.isBeingListed = true;
+            lastHeldBytes = walks.lastHeldBytes();
+            AofFolder folder = writer.folder();
+            writer.change(
+                    () -> folder.rebase(rewrite.base, rewrite.isSnapshot),
+                    () -> listed(rewrite),
+                    refused -> fail(rewrite, DiskReason.of(refused)));
+        }
+    }
+
+    private void listed(Rewrite rewrite) {
+        if (running != rewrite) {
+            return;
+        }
+        writer.rebased();
+        noteSize();
+        failures = 0;
+        core.log().notice("Background AOF rewrite finished successfully");
+        removeReplaced(() -> end(rewrite));
+    }
+
+    /// Removes the parts that bases have replaced, unless `aof-disable-auto-gc` keeps them.
+    void removeReplaced(Runnable then) {
+        if (core.settings().isOn(Directives.AOF_KEEPS_REPLACED)) {
+            then.run();
+            return;
+        }
+        writer.change(writer.folder()::removeReplaced, then, refused -> {
+            core.log().warning("Replaced parts of the append-only file stay for now: " + DiskReason.of(refused));
+            then.run();
+        });
+    }
+
+    private void end(Rewrite rewrite) {
+        if (running == rewrite) {
+            running = null;
+            lastSeconds = secondsOf(rewrite);
+        }
+    }
+
+    private long secondsOf(Rewrite rewrite) {
+        return (core.clock().nanos() - rewrite.beganNanos) / SECOND_NANOS;
+    }
+
+    private void fail(Rewrite rewrite, String why) {
+        if (running == rewrite) {
+            core.log().warning("Background AOF rewrite failed: " + why);
+            failures++;
+            failedNanos = core.clock().nanos();
+            giveUp(rewrite, why);
+        }
+    }
+
+    /// Ends a rewrite that runs, and forgets one that was asked for.
+    void cancel(String why) {
+        isAsked = false;
+        Rewrite rewrite = running;
+        if (rewrite != null) {
+            core.log().notice("Background AOF rewrite cancelled: " + why);
+            giveUp(rewrite, "");
+        }
+    }
+
+    private void giveUp(Rewrite rewrite, String trouble) {
+        end(rewrite);
+        walks.leave(rewrite);
+        if (rewrite.isWritten || rewrite.failure == null) {
+            // A walk that fails removes its file itself.
+            ports.worker().execute(rewrite.base::remove);
+        }
+        if (writer.stage() == Stage.UNLISTED) {
+            writer.awaitBase(trouble);
+        }
+    }
+
+    /// Gives the file the base that it lacks, while the loop stands still.
+    void completeNow() {
+        try {
+            walks.awaitEnd();
+            advance();
+            if (running == null) {
+                begin();
+                walks.awaitEnd();
+            }
+        } catch (IOException interrupted) {
+            cancel(DiskReason.of(interrupted));
+        }
+        if (writer.flush()) {
+            advance();
+            boolean _ = writer.flush();
+        }
+    }
+
+    void describe(InfoReport.Lines lines) {
+        lines.add("aof_rewrite_in_progress", isInProgress())
+                .add("aof_rewrite_scheduled", isScheduled())
+                .add("aof_last_rewrite_time_sec", lastSeconds)
+                .add("aof_current_rewrite_time_sec", running == null ? -1 : secondsOf(running))
+                .add("aof_last_bgrewrite_status", failures == 0 ? "ok" : "err")
+                .add("aof_rewrites", begun)
+                .add("aof_rewrites_consecutive_failures", failures)
+                .add("aof_last_write_status", core.journal().trouble().isEmpty() ? "ok" : "err")
+                .add("aof_last_cow_size", lastHeldBytes);
+    }
+
+    boolean isScheduled() {
+        return !isInProgress() && (isAsked || writer.stage() == Stage.WITHOUT_BASE);
+    }
+}

@@ -1,0 +1,393 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.Journal;
+import io.redisreplicaset.datanode.persistence.aof.Seal;
+import io.redisreplicaset.datanode.persistence.disk.AofFolder;
+import io.redisreplicaset.datanode.persistence.disk.DiskReason;
+import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
+import io.redisreplicaset.datanode.persistence.disk.UncertainDiskException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Brings the [Journal] to the disk, and lets replies go when `appendfsync` allows it.
+///
+/// ```
+///   OFF --turned on--> WITHOUT_BASE --a rewrite begins--> UNLISTED --its base is in force--> LISTED <--loaded-- OFF
+///                           ^--------------it fails-----------'                                 |
+///                           '------other data; a failed fsync; more refused than can be kept----'
+/// ```
+/// Only LISTED makes anything durable. In the other stages the folder keeps older data, whole. A write that the disk
+/// refuses is tried again each second, and clients' writes are refused meanwhile.
+final class AofWriter {
+    enum Stage {
+        OFF,
+        WITHOUT_BASE,
+        UNLISTED,
+        LISTED
+    }
+
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    /// Changes that nobody waits for are gathered so long: to wake the disk's thread costs more than a command.
+    private static final long GATHER_NANOS = 1_000_000;
+
+    /// Where one job takes longer, writes wait; where it takes much longer, they are refused.
+    private static final long LATE_NANOS = 2 * SECOND_NANOS;
+
+    private static final long SILENT_NANOS = 10 * SECOND_NANOS;
+
+    /// What may wait for the disk, where the heap is large enough.
+    private static final long MAX_WAITING_BYTES = 32 * 1024 * 1024;
+
+    /// A position of the journal, and its place in the history if one is kept.
+    private record Point(long position, @Nullable Seal seal) {
+        static final Point NONE = new Point(-1, null);
+    }
+
+    private final EngineCore core;
+    private final Journal journal;
+    private final DiskJobs jobs;
+    private final BooleanSupplier isWalking;
+    private AofHistory history;
+    private AofFolder folder;
+
+    private Stage stage = Stage.OFF;
+
+    /// The file was turned on and has never had a base: nothing is promised of it yet.
+    private boolean isNew;
+
+    private Point taken = Point.NONE;
+    private Point written = Point.NONE;
+    private Point synced = Point.NONE;
+    private long takenOffset;
+    private long takenNanos;
+    private long syncNanos;
+    private boolean isSealStale;
+    private boolean isSyncWanted;
+    private long delayNanos;
+
+    private String refusal = "";
+    private boolean isLate;
+    private long delays;
+
+    /// @param isWalking whether a snapshot or a base is being written
+    AofWriter(EngineCore core, DiskJobs jobs, AofFolder folder, AofHistory history, BooleanSupplier isWalking) {
+        this.core = core;
+        this.journal = core.journal();
+        this.jobs = jobs;
+        this.folder = folder;
+        this.history = history;
+        this.isWalking = isWalking;
+    }
+
+    Stage stage() {
+        return stage;
+    }
+
+    boolean isNew() {
+        return isNew;
+    }
+
+    AofFolder folder() {
+        return folder;
+    }
+
+    /// Only while the stage is OFF.
+    void folder(AofFolder another) {
+        folder = another;
+    }
+
+    AofHistory history() {
+        return history;
+    }
+
+    void history(AofHistory another) {
+        history = another;
+        isSealStale = true;
+        isSyncWanted = true;
+    }
+
+    /// How often writes had to wait for a slow disk.
+    long delays() {
+        return delays;
+    }
+
+    void delay(long nanos) {
+        delayNanos = nanos;
+    }
+
+    BooleanSupplier syncSoon() {
+        long position = journal.position();
+        isSyncWanted |= synced.position < position;
+        return () -> synced.position >= position;
+    }
+
+    long syncedOffset() {
+        return synced.seal == null ? -1 : synced.seal.offset();
+    }
+
+    // ------------------------------------------------------------------ stages
+
+    void turnOn() {
+        isNew = true;
+        leaveFile(Stage.WITHOUT_BASE);
+    }
+
+    void turnOff() {
+        if (holdsForSync()) {
+            core.replyGate().dropUnjournaled();
+        }
+        isNew = false;
+        refusal = "";
+        leaveFile(Stage.OFF);
+    }
+
+    /// The data are those of the folder, which is open.
+    void resume() {
+        stage = Stage.LISTED;
+        isSealStale = true;
+        isSyncWanted = true;
+        journal.on(true);
+        journal.beginFile();
+        steer(core.clock().nanos());
+    }
+
+    /// The file can't be continued.
+    ///
+    /// @param why writes are refused until there is a new base; empty where nothing has failed
+    void awaitBase(String why) {
+        if (stage != Stage.OFF) {
+            refusal = isNew || why.isEmpty() ? refusal : why;
+            leaveFile(Stage.WITHOUT_BASE);
+        }
+    }
+
+    private void leaveFile(Stage next) {
+        stage = next;
+        journal.on(next != Stage.OFF);
+        jobs.clear();
+        jobs.add(new DiskJobs.Job(folder::close, () -> {}, _ -> {}));
+        synced = Point.NONE;
+        dropChanges();
+        steer(core.clock().nanos());
+    }
+
+    /// The next base will hold the changes.
+    private void dropChanges() {
+        journal.drop();
+        taken = new Point(journal.position(), null);
+        written = taken;
+    }
+
+    /// A base of this instant begins: what follows goes to an increment of its own.
+    void split(Runnable done, Consumer<IOException> failed) {
+        AofFolder files = folder;
+        Seal seal = seal();
+        switch (stage) {
+            case OFF -> done.run();
+            case LISTED -> {
+                handOver(true);
+                journal.beginFile();
+                change(() -> files.rotate(seal), done, failed);
+            }
+            case WITHOUT_BASE -> {
+                dropChanges();
+                stage = Stage.UNLISTED;
+                taken = new Point(journal.position(), seal);
+                written = taken;
+                change(() -> files.beginUnlisted(seal), done, failed);
+            }
+            case UNLISTED -> throw new IllegalStateException("a base is being written");
+        }
+    }
+
+    /// The base that began at the last [#split] is in force, and all that was written since is fsynced.
+    void rebased() {
+        if (stage != Stage.OFF) {
+            stage = Stage.LISTED;
+            isNew = false;
+            refusal = "";
+            noteSynced();
+        }
+    }
+
+    /// Changes the folder, behind all that was handed over.
+    void change(DiskWorker.Work work, Runnable done, Consumer<IOException> failed) {
+        jobs.add(new DiskJobs.Job(work, done, refused -> {
+            failed.accept(refused);
+            if (refused instanceof UncertainDiskException) {
+                awaitBase(DiskReason.of(refused));
+            }
+        }));
+    }
+
+    // ------------------------------------------------------------------ batches
+
+    private @Nullable Seal seal() {
+        return history.place()
+                .map(place -> new Seal(
+                        place.replicationId().hex(),
+                        place.offset(),
+                        place.streamDatabase(),
+                        history.marker().orElse(""),
+                        history.vouches()))
+                .orElse(null);
+    }
+
+    private void handOver(boolean syncs) {
+        AofFolder files = folder;
+        List<byte[]> commands = journal.take();
+        Point point = new Point(journal.position(), seal());
+        taken = point;
+        takenOffset = core.stream().offset();
+        takenNanos = core.clock().nanos();
+        isSealStale = false;
+        if (syncs) {
+            syncNanos = takenNanos;
+            isSyncWanted = false;
+        }
+        jobs.add(new DiskJobs.Job(
+                () -> files.append(commands, point.seal, syncs),
+                () -> appended(commands, point, syncs),
+                this::refused));
+    }
+
+    private void appended(List<byte[]> commands, Point point, boolean isSynced) {
+        journal.written(commands);
+        written = point;
+        if (stage == Stage.LISTED) {
+            refusal = "";
+            if (isSynced) {
+                noteSynced();
+            }
+        }
+    }
+
+    private void noteSynced() {
+        synced = written;
+        if (synced.seal != null) {
+            history.stored(synced.seal);
+        }
+    }
+
+    private void refused(IOException why) {
+        if (stage == Stage.LISTED && !(why instanceof UncertainDiskException)) {
+            refusal = DiskReason.of(why);
+            jobs.retry();
+        } else {
+            core.log().warning("The append-only file can't be continued, and is written anew: " + DiskReason.of(why));
+            awaitBase(DiskReason.of(why));
+        }
+    }
+
+    /// Waits until the disk has all changes.
+    ///
+    /// @return false where it does not take them
+    boolean flush() {
+        if (isAppending()) {
+            handOver(true);
+        }
+        boolean isDone = jobs.await();
+        steer(core.clock().nanos());
+        return isDone;
+    }
+
+    private boolean isAppending() {
+        return (stage == Stage.LISTED || stage == Stage.UNLISTED) && !journal.isReplaying();
+    }
+
+    // ------------------------------------------------------------------ time
+
+    /// A seal can change while the history stands still.
+    void tick() {
+        isSealStale |= isAppending() && !Objects.equals(seal(), taken.seal);
+    }
+
+    void endOfTurn(long nowNanos) {
+        if (stage == Stage.OFF) {
+            return;
+        }
+        if (stage == Stage.WITHOUT_BASE) {
+            dropChanges();
+        } else if (!journal.trouble().isEmpty() && journal.bytes() > 2 * roomBytes()) {
+            // Nobody can refuse what an upstream sends, or that keys expire.
+            awaitBase(journal.trouble());
+        } else if (untilNextBatchNanos(nowNanos) == 0) {
+            handOver(untilSyncNanos(nowNanos) == 0);
+        }
+        steer(nowNanos);
+    }
+
+    long untilNextBatchNanos(long nowNanos) {
+        if (!isAppending() || !jobs.areDone()) {
+            return Long.MAX_VALUE;
+        }
+        if (journal.position() == taken.position && core.stream().offset() == takenOffset && !isSealStale) {
+            return written.equals(synced) ? Long.MAX_VALUE : untilSyncNanos(nowNanos);
+        }
+        boolean isAwaited = untilSyncNanos(nowNanos) == 0 || journal.bytes() > roomBytes();
+        return Math.max(0, takenNanos + delayNanos + (isAwaited ? 0 : GATHER_NANOS) - nowNanos);
+    }
+
+    private long untilSyncNanos(long nowNanos) {
+        if (stage != Stage.LISTED) {
+            return Long.MAX_VALUE;
+        }
+        return switch (isSyncWanted ? "always" : policy()) {
+            case "always" -> 0;
+            case "everysec" -> Math.max(0, syncNanos + SECOND_NANOS - nowNanos);
+            default -> Long.MAX_VALUE;
+        };
+    }
+
+    private String policy() {
+        boolean rests = core.settings().isOn(Directives.NO_FSYNC_ON_REWRITE) && isWalking.getAsBoolean();
+        return rests ? "no" : core.settings().get(Directives.APPEND_FSYNC);
+    }
+
+    private boolean holdsForSync() {
+        return stage != Stage.OFF && !isNew && policy().equals("always");
+    }
+
+    private long roomBytes() {
+        return Math.min(MAX_WAITING_BYTES, core.memoryUse().shares().valueBytes() / 4);
+    }
+
+    /// Tells commands what they have to wait for, and lets replies go.
+    void steer(long nowNanos) {
+        long busyNanos = stage == Stage.OFF ? 0 : jobs.busyNanos(nowNanos);
+        delays += !isLate && busyNanos > LATE_NANOS ? 1 : 0;
+        isLate = busyNanos > LATE_NANOS;
+        tellTrouble(busyNanos > SILENT_NANOS ? "the disk does not answer" : refusal);
+        boolean isWell = journal.trouble().isEmpty();
+        boolean holds = holdsForSync();
+        journal.stampsTime(core.settings().isOn(Directives.AOF_TIMESTAMPS));
+        journal.holdsReplies(holds && isWell);
+        journal.roomBytes(!isWell ? Long.MAX_VALUE : isLate ? 0 : roomBytes());
+        core.replyGate().journaled(holds ? synced.position : written.position);
+        if (!isWell) {
+            if (holds) {
+                core.replyGate().dropUnjournaled();
+            }
+            core.replyGate().journaled(journal.position());
+        }
+    }
+
+    private void tellTrouble(String trouble) {
+        if (!trouble.equals(journal.trouble())) {
+            journal.trouble(trouble);
+            core.log()
+                    .warning(
+                            trouble.isEmpty()
+                                    ? "Writes are refused no more for the append-only file"
+                                    : "The append-only file can't be written, so writes are refused; this is tried again: "
+                                            + trouble);
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import io.redisreplicaset.datanode.command.AppendOnlyControl;
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Parking;
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.ConfigChanges;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.engine.InfoSource;
+import io.redisreplicaset.datanode.engine.aof.AofWriter.Stage;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
+import io.redisreplicaset.datanode.persistence.disk.AofFolder;
+import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.Volume;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The append-only file, for the rest of the node. Its turn comes before that of others who want a walk over the data.
+public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, InfoSource {
+    /// What the file needs from the rest of the node.
+    ///
+    /// @param worker a thread of its own: an append does not queue behind the blocks of a snapshot
+    /// @param owner runs on the owner's thread, and gives it a turn
+    /// @param engine runs the commands that are loaded
+    public record Ports(
+            Volume volume,
+            DiskWorker worker,
+            Executor owner,
+            SnapshotDisk disk,
+            SnapshotWalks walks,
+            SnapshotLoads loads,
+            Supplier<Engine> engine,
+            boolean isMember) {}
+
+    private static final String OF_THE_SET = "a member of a set has an append-only file from its start, or none";
+
+    final EngineCore core;
+    final Ports ports;
+    final AofWriter writer;
+    final AofRewrites rewrites;
+    private final DiskJobs jobs;
+    private @Nullable AofReload reload;
+
+    public AppendOnlyFile(EngineCore core, Ports ports, AofHistory history) {
+        this.core = core;
+        this.ports = ports;
+        this.jobs = new DiskJobs(ports.worker, ports.owner, core.clock());
+        this.writer = new AofWriter(core, jobs, configuredFolder(), history, () -> !ports.walks.isIdle());
+        this.rewrites = new AofRewrites(core, ports, writer);
+        core.journal().file(this);
+    }
+
+    private AofFolder configuredFolder() {
+        Settings settings = core.settings();
+        return new AofFolder(
+                ports.volume,
+                settings.get(Directives.DIR),
+                settings.get(Directives.APPEND_DIRNAME),
+                settings.get(Directives.APPEND_FILENAME));
+    }
+
+    // ------------------------------------------------------------------ settings
+
+    /// From now on CONFIG SET steers the file.
+    public void follow(ConfigChanges config) {
+        config.onChange(Directives.APPEND_ONLY, this::turn);
+        config.onChange(Directives.APPEND_FSYNC, this::steer);
+        config.onChange(Directives.NO_FSYNC_ON_REWRITE, this::steer);
+        config.onChange(Directives.AOF_TIMESTAMPS, this::steer);
+        config.onChange(Directives.AOF_KEEPS_REPLACED, () -> {
+            if (core.journal().trouble().isEmpty() && !core.isLoading()) {
+                rewrites.removeReplaced(() -> {});
+                boolean _ = jobs.await();
+            }
+        });
+    }
+
+    private void steer() {
+        writer.steer(core.clock().nanos());
+    }
+
+    private void turn() throws ConfigException {
+        boolean isWanted = core.settings().isOn(Directives.APPEND_ONLY);
+        if (isWanted == (writer.stage() != Stage.OFF)) {
+            return;
+        }
+        if (ports.isMember) {
+            // Its next start takes a file that is there for the newest data.
+            throw new ConfigException(OF_THE_SET);
+        }
+        rewrites.cancel("appendonly has changed");
+        if (isWanted) {
+            writer.folder(configuredFolder());
+            writer.turnOn();
+            rewrites.ask();
+            core.log().notice("AOF background was scheduled: the append-only file counts once it has its base");
+        } else {
+            flush();
+            writer.turnOff();
+        }
+    }
+
+    private void flush() {
+        if (!writer.flush()) {
+            core.log().warning("The append-only file lacks the last changes: the disk did not take them");
+        }
+    }
+
+    // ------------------------------------------------------------------ commands
+
+    @Override
+    public String rewrite(boolean isInTransaction) {
+        if (rewrites.isInProgress()) {
+            throw new ErrorReply("ERR Background append only file rewriting already in progress");
+        }
+        if (writer.stage() == Stage.OFF) {
+            if (ports.isMember) {
+                throw new ErrorReply("ERR appendonly is off, and " + OF_THE_SET);
+            }
+            writer.folder(configuredFolder());
+        }
+        rewrites.ask();
+        boolean begins = rewrites.isInProgress() && !isInTransaction;
+        return "Background append only file rewriting " + (begins ? "started" : "scheduled");
+    }
+
+    @Override
+    public Parking.LateAnswer reload() {
+        if (ports.isMember) {
+            throw new ErrorReply("ERR This node belongs to a set, which counts on the data that it holds");
+        }
+        if (core.isLoading() || ports.loads.loading() != null || reload != null) {
+            throw ErrorReply.loading();
+        }
+        reload = new AofReload(this);
+        return reload;
+    }
+
+    @Override
+    public void delayWrites(long nanos) {
+        writer.delay(nanos);
+    }
+
+    @Override
+    public BooleanSupplier syncSoon() {
+        return writer.syncSoon();
+    }
+
+    @Override
+    public long syncedOffset() {
+        return writer.syncedOffset();
+    }
+
+    @Override
+    public void dataIsReplaced() {
+        if (reload != null) {
+            reload.cancel();
+        }
+        rewrites.cancel("the data is replaced");
+        if (writer.stage() != Stage.OFF) {
+            writer.awaitBase("");
+            rewrites.ask();
+        }
+    }
+
+    @Override
+    public boolean awaitsFirstBase() {
+        return writer.isNew() && !core.isLoading();
+    }
+
+    @Override
+    public void flushForExit(boolean mayWriteBase) {
+        if (writer.stage() == Stage.LISTED) {
+            flush();
+        } else if (writer.stage() != Stage.OFF && mayWriteBase && !writer.isNew() && !core.isLoading()) {
+            rewrites.completeNow();
+        }
+    }
+
+    // ------------------------------------------------------------------ turns
+
+    @Override
+    public void tick(long nowNanos) {
+        writer.tick();
+        // A disk that hangs is given nothing more to do.
+        if (core.journal().trouble().isEmpty() || jobs.areDone()) {
+            rewrites.tick(nowNanos);
+        }
+    }
+
+    @Override
+    public void endOfTurn(long nowNanos) {
+        boolean _ = jobs.settle();
+        AofReload present = reload;
+        if (present != null) {
+            present.turn();
+            reload = present.isKnown() ? null : present;
+        }
+        rewrites.endOfTurn();
+        writer.endOfTurn(nowNanos);
+        jobs.beginNext();
+    }
+
+    @Override
+    public long wantsTurnWithinNanos(long nowNanos) {
+        long nanos = Math.min(jobs.wantsTurnWithinNanos(nowNanos), writer.untilNextBatchNanos(nowNanos));
+        return rewrites.wantsTurn() || reload != null ? 0 : nanos;
+    }
+
+    @Override
+    public void describe(String section, InfoReport.Lines lines) {
+        if (!section.equals("persistence")) {
+            return;
+        }
+        lines.add("aof_enabled", writer.stage() != Stage.OFF);
+        rewrites.describe(lines);
+        lines.add("module_fork_in_progress", 0).add("module_fork_last_cow_size", 0);
+        if (writer.stage() != Stage.OFF) {
+            lines.add("aof_current_size", writer.folder().bytes())
+                    .add("aof_base_size", rewrites.baseBytes())
+                    .add("aof_pending_rewrite", rewrites.isScheduled())
+                    .add("aof_buffer_length", core.journal().bytes())
+                    .add("aof_pending_bio_fsync", !jobs.areDone())
+                    .add("aof_delayed_fsync", writer.delays());
+        }
+    }
+}

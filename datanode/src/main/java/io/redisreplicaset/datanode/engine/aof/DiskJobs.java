@@ -1,0 +1,151 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.persistence.disk.DiskWorker;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Work for the disk's thread. A job begins only when the owner has seen how the one before it ended, and the owner
+/// looks only between two commands: never in the middle of a script.
+final class DiskJobs {
+    private static final long RETRY_NANOS = 1_000_000_000L;
+
+    /// @param work on the disk's thread; the other two on the owner's
+    record Job(DiskWorker.Work work, Runnable done, Consumer<IOException> failed) {}
+
+    private static final class Attempt {
+        final Job job;
+        final long beganNanos;
+        boolean isWanted = true;
+        volatile @Nullable IOException refusal;
+        volatile boolean isOver;
+
+        Attempt(Job job, long beganNanos) {
+            this.job = job;
+            this.beganNanos = beganNanos;
+        }
+    }
+
+    private final DiskWorker disk;
+    private final Executor owner;
+    private final Clock clock;
+
+    /// At most one batch, and the few steps of one rewrite.
+    private final Deque<Job> waiting = new ArrayDeque<>();
+
+    private @Nullable Attempt running;
+    private @Nullable Job lastEnded;
+    private long restsUntilNanos;
+
+    DiskJobs(DiskWorker disk, Executor owner, Clock clock) {
+        this.disk = disk;
+        this.owner = owner;
+        this.clock = clock;
+        this.restsUntilNanos = clock.nanos();
+    }
+
+    void add(Job job) {
+        waiting.addLast(job);
+    }
+
+    /// The job that has just failed is tried again in a moment, before all others.
+    void retry() {
+        waiting.addFirst(Objects.requireNonNull(lastEnded));
+        restsUntilNanos = clock.nanos() + RETRY_NANOS;
+    }
+
+    /// Forgets all jobs. One that has begun goes on, but nobody hears of its end.
+    void clear() {
+        waiting.clear();
+        restsUntilNanos = clock.nanos();
+        if (running != null) {
+            running.isWanted = false;
+        }
+    }
+
+    boolean areDone() {
+        return running == null && waiting.isEmpty();
+    }
+
+    /// For how long the disk has been at the present job.
+    long busyNanos(long nowNanos) {
+        return running == null ? 0 : nowNanos - running.beganNanos;
+    }
+
+    /// Tells of a job that has ended.
+    ///
+    /// @return false where the job has failed
+    boolean settle() {
+        Attempt ended = running;
+        if (ended == null || !ended.isOver) {
+            return true;
+        }
+        running = null;
+        IOException refusal = ended.refusal;
+        if (!ended.isWanted) {
+            return true;
+        }
+        if (refusal == null) {
+            ended.job.done.run();
+            return true;
+        }
+        lastEnded = ended.job;
+        ended.job.failed.accept(refusal);
+        lastEnded = null;
+        return false;
+    }
+
+    void beginNext() {
+        if (running == null && !waiting.isEmpty() && clock.nanos() - restsUntilNanos >= 0) {
+            Attempt attempt = new Attempt(waiting.removeFirst(), clock.nanos());
+            running = attempt;
+            disk.execute(() -> work(attempt));
+        }
+    }
+
+    private void work(Attempt attempt) {
+        try {
+            attempt.job.work.run();
+        } catch (IOException refused) {
+            attempt.refusal = refused;
+        } catch (RuntimeException | Error fault) {
+            owner.execute(() -> {
+                throw new IllegalStateException("the writer of the append-only file met a fault of its own", fault);
+            });
+            return;
+        }
+        attempt.isOver = true;
+        owner.execute(() -> {});
+    }
+
+    /// Does all jobs while the loop stands still.
+    ///
+    /// @return false where one has failed, or the disk does not answer
+    boolean await() {
+        restsUntilNanos = clock.nanos();
+        while (!areDone()) {
+            beginNext();
+            try {
+                disk.await(() -> {});
+            } catch (IOException silent) {
+                return false;
+            }
+            if (!settle() || running != null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    long wantsTurnWithinNanos(long nowNanos) {
+        if (running != null) {
+            return running.isOver ? 0 : Long.MAX_VALUE;
+        }
+        return waiting.isEmpty() ? Long.MAX_VALUE : Math.max(0, restsUntilNanos - nowNanos);
+    }
+}

@@ -1,0 +1,216 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.SilentConnection;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.MemoryRoom;
+import io.redisreplicaset.datanode.engine.UnappliedCommand;
+import io.redisreplicaset.datanode.engine.aof.AofReplay.Failure;
+import io.redisreplicaset.datanode.engine.snapshot.LoadedFacts;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.persistence.aof.AofFormatException;
+import io.redisreplicaset.datanode.persistence.aof.CommandReader;
+import io.redisreplicaset.datanode.persistence.aof.Seal;
+import io.redisreplicaset.datanode.persistence.disk.AofPart;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Loads one part of the append-only file: a snapshot if it begins with one, then commands. These run as an upstream's
+/// do, without any check of who may do what, and they see keys whose time is over.
+final class PartReplay {
+    private static final long SLICE_NANOS = 5_000_000;
+
+    private final EngineCore core;
+    private final Engine engine;
+    private final AofPart part;
+    private final SnapshotBlocks blocks;
+    private final Client client;
+    private final RespWriter discarded = new RespWriter();
+    private final MemoryRoom room;
+
+    private @Nullable SnapshotLoad snapshot;
+    private LoadedFacts facts = LoadedFacts.NONE;
+    private CommandReader reader;
+
+    // What the snapshot was given: commands may begin in its last block.
+    private byte[] lastBlock = {};
+    private long bytesGiven;
+
+    PartReplay(EngineCore core, AppendOnlyFile.Ports ports, AofPart part) throws IOException {
+        this.core = core;
+        this.engine = ports.engine().get();
+        this.part = part;
+        this.blocks = ports.disk()
+                .read(part.folder().toString(), part.name(), () -> {})
+                .orElseThrow(() -> new IOException(part.name() + " is gone"));
+        this.client = new Client(0, new SilentConnection("aof"), core.clock().unixMillis());
+        this.room = core.memoryUse().room();
+        this.reader = readerFrom(0);
+        client.kind(Client.Kind.UPSTREAM);
+        if (part.beginsWithSnapshot()) {
+            SnapshotLoad.Mode mode = new SnapshotLoad.Mode(false, false, false, part.bytes());
+            snapshot = ports.loads().load(mode, new Preamble(), new SnapshotLoad.Listener() {});
+        }
+    }
+
+    private CommandReader readerFrom(long offset) {
+        return new CommandReader(
+                offset, part.writtenBytes(), Runtime.getRuntime().maxMemory() / 3 * 2);
+    }
+
+    long offset() {
+        return snapshot == null ? reader.offset() : snapshot.bytesLoaded();
+    }
+
+    Optional<Seal> sealOfSnapshot() {
+        return facts.place()
+                .map(place -> new Seal(
+                        place.replicationId().hex(),
+                        place.offset(),
+                        place.streamDatabase(),
+                        facts.marker().orElse(""),
+                        false));
+    }
+
+    /// @return the reader, once it has come to the end of the part
+    @Nullable
+    CommandReader turn() throws IOException, Failure {
+        try {
+            if (snapshot != null) {
+                loadSnapshot(snapshot);
+                return null;
+            }
+            return runBlocks() ? reader : null;
+        } catch (AofFormatException damaged) {
+            throw new Failure(
+                    "Bad file format reading the append only file " + part.name() + " " + damaged.getMessage(), false);
+        }
+    }
+
+    private void loadSnapshot(SnapshotLoad load) throws AofFormatException, Failure {
+        SnapshotLoad.State state = load.turn();
+        // The end of the snapshot is not the end of the loading.
+        core.loading(true);
+        switch (state) {
+            case LOADING -> {}
+            case FAILED ->
+                throw new Failure(
+                        "Can't load the snapshot in " + part.name() + ": " + load.failure(), load.lacksMemory());
+            case LOADED -> {
+                snapshot = null;
+                facts = load.facts();
+                reader = readerFrom(load.bytesLoaded());
+                int unread = (int) (bytesGiven - load.bytesLoaded());
+                runBlock(Arrays.copyOfRange(lastBlock, lastBlock.length - unread, lastBlock.length));
+            }
+        }
+    }
+
+    /// @return whether the part is over
+    private boolean runBlocks() throws IOException, AofFormatException, Failure {
+        long deadline = core.clock().nanos() + SLICE_NANOS;
+        for (byte[] block = blocks.next(); block != null; block = blocks.next()) {
+            runBlock(block);
+            if (core.clock().nanos() - deadline >= 0) {
+                return false;
+            }
+        }
+        if (!blocks.isOver()) {
+            return false;
+        }
+        if (blocks.failure() != null) {
+            throw new IOException(blocks.failure());
+        }
+        reader.endOfBytes();
+        return true;
+    }
+
+    private void runBlock(byte[] block) throws AofFormatException, Failure {
+        reader.feed(block);
+        engine.beginUpstreamBurst();
+        for (Request request = reader.next(); request != null; request = reader.next()) {
+            discarded.clear();
+            UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
+            // Redis before 7.0 wrote SCRIPT LOAD, but always the whole script where it was run.
+            if (failed != null && !failed.isMessage() && !failed.name().startsWith("script|")) {
+                throw failure(failed, reader.offset() - request.rawLength());
+            }
+        }
+        requireRoom();
+    }
+
+    private void requireRoom() throws Failure {
+        Keyspace keyspace = core.keyspace();
+        while (keyspace.memory().usedBytes() > room.mostBytes()) {
+            if (!keyspace.hasRemains() || keyspace.memory().hasSnapshot()) {
+                throw new Failure(room.refusal(keyspace.memory().usedBytes()), true);
+            }
+            // Values are deleted faster here than the loop frees them.
+            keyspace.freeRemains();
+        }
+    }
+
+    private Failure failure(UnappliedCommand failed, long offset) {
+        String what =
+                " command '" + failed.name() + "' reading the append only file " + part.name() + " at offset " + offset;
+        return failed.error().startsWith("ERR unknown command")
+                ? new Failure("Unknown" + what, false)
+                : new Failure(
+                        "Failed" + what + ": " + failed.error(), failed.error().startsWith("OOM"));
+    }
+
+    long wantsTurnWithinNanos(long nowNanos) {
+        if (snapshot != null) {
+            return snapshot.wantsTurnWithinNanos(nowNanos);
+        }
+        return blocks.hasBlock() || blocks.isOver() ? 0 : Long.MAX_VALUE;
+    }
+
+    void close() {
+        if (snapshot != null) {
+            snapshot.cancel();
+        }
+        client.transaction(null);
+        blocks.close();
+    }
+
+    /// The blocks of the part, for the snapshot at its beginning.
+    private final class Preamble implements SnapshotBlocks {
+        @Override
+        public byte @Nullable [] next() {
+            byte[] block = blocks.next();
+            if (block != null) {
+                lastBlock = block;
+                bytesGiven += block.length;
+            }
+            return block;
+        }
+
+        @Override
+        public boolean hasBlock() {
+            return blocks.hasBlock();
+        }
+
+        @Override
+        public boolean isOver() {
+            return blocks.isOver();
+        }
+
+        @Override
+        public @Nullable String failure() {
+            return blocks.failure();
+        }
+
+        @Override
+        public void close() {
+            // Commands may follow.
+        }
+    }
+}

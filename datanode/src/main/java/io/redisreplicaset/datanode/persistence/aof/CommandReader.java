@@ -1,0 +1,171 @@
+package io.redisreplicaset.datanode.persistence.aof;
+
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespLimits;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the commands of one part of the append-only file, from blocks of any size, and knows where the file may be
+/// cut if its end is torn.
+///
+/// ```
+///   [ SET ][ INCR ][ seal ][ SET ][ MULTI ][ SET ][ IN
+///                          ^      ^
+///                 sealedOffset    wholeOffset
+/// ```
+public final class CommandReader {
+    private static final int MAX_COMMAND_BYTES = Integer.MAX_VALUE - (1 << 20);
+
+    /// What a large buffer has beyond the argument for which it grows.
+    private static final int SPARE_BYTES = 256 * 1024;
+
+    private final RequestParser parser = new RequestParser();
+    private final SealReader seals = new SealReader();
+    private final long fileBytes;
+    private final long mostCommandBytes;
+
+    private byte[] buffer = new byte[0];
+    private int at;
+    private int end;
+
+    private long offset;
+    private long wholeOffset;
+    private long sealedOffset;
+    private @Nullable Seal seal;
+    private boolean isInTransaction;
+    private boolean hasUnsealed;
+
+    /// @param offset in the file, of the first byte that will be fed
+    /// @param fileBytes what is fed beyond this length is ignored
+    /// @param mostCommandBytes the heap that one command may take
+    public CommandReader(long offset, long fileBytes, long mostCommandBytes) {
+        this.offset = offset;
+        this.wholeOffset = offset;
+        this.sealedOffset = offset;
+        this.fileBytes = fileBytes;
+        this.mostCommandBytes = Math.min(MAX_COMMAND_BYTES, mostCommandBytes);
+        parser.limits(MAX_COMMAND_BYTES, true);
+    }
+
+    /// Takes the next bytes, when [#next] had no command.
+    public void feed(byte[] block) throws AofFormatException {
+        int kept = end - at;
+        int count = Math.clamp(fileBytes - offset - kept, 0, block.length);
+        byte[] target = kept + count > buffer.length ? new byte[grownFor(kept, count)] : buffer;
+        if (at > 0 || target.length > buffer.length) {
+            System.arraycopy(buffer, at, target, 0, kept);
+        }
+        System.arraycopy(block, 0, target, kept, count);
+        buffer = target;
+        at = 0;
+        end = kept + count;
+    }
+
+    private int grownFor(int kept, int count) throws AofFormatException {
+        long needed = Math.min(fileBytes - offset, kept + Math.max(count, parser.bytesMissing(kept)));
+        if (needed > mostCommandBytes) {
+            throw new AofFormatException(
+                    offset, "a command of at most " + mostCommandBytes + " bytes, for this heap", needed + " or more");
+        }
+        long roomy = Math.min(mostCommandBytes, needed + Math.max(SPARE_BYTES, kept / 4));
+        return (int) Math.min(fileBytes - offset, roomy);
+    }
+
+    /// The next command, which is valid until the next call; null where more bytes are needed.
+    public @Nullable Request next() throws AofFormatException {
+        while (at < end && buffer[at] == '#') {
+            if (!readAnnotation()) {
+                return null;
+            }
+        }
+        if (at == end || !readCommand()) {
+            return null;
+        }
+        Request request = parser.request();
+        if (request.count() == 0 || request.rawLength() == 0) {
+            throw new AofFormatException(offset, "a command with a name, whose lines end with CR LF", "other bytes");
+        }
+        isInTransaction = isInTransaction ? !request.is(0, "exec") : request.is(0, "multi");
+        hasUnsealed |= !isInTransaction;
+        seals.command(buffer, at, parser.consumed());
+        pass(parser.consumed());
+        return request;
+    }
+
+    private boolean readCommand() throws AofFormatException {
+        if (buffer[at] != '*') {
+            throw new AofFormatException(
+                    offset, "'*' or '#'", "0x" + HexFormat.of().toHexDigits(buffer[at]));
+        }
+        try {
+            return parser.parse(buffer, at, end);
+        } catch (RespProtocolException broken) {
+            throw new AofFormatException(offset + parser.parsedBytes(), "a length", "none: " + broken.getMessage());
+        }
+    }
+
+    private boolean readAnnotation() throws AofFormatException {
+        int lineEnd = at;
+        while (lineEnd < end && buffer[lineEnd] != '\n') {
+            lineEnd++;
+        }
+        if (lineEnd - at > RespLimits.MAX_LINE_BYTES) {
+            throw new AofFormatException(offset, "an annotation that ends", lineEnd - at + " bytes of it");
+        }
+        if (lineEnd == end) {
+            return false;
+        }
+        Seal found = seals.annotation(buffer, at, lineEnd + 1 - at, offset);
+        pass(lineEnd + 1 - at);
+        if (found != null) {
+            seal = found;
+            sealedOffset = offset;
+            hasUnsealed = false;
+        }
+        return true;
+    }
+
+    private void pass(int bytes) {
+        at += bytes;
+        offset += bytes;
+        if (!isInTransaction) {
+            wholeOffset = offset;
+        }
+    }
+
+    /// All bytes were fed and read.
+    ///
+    /// @throws AofFormatException the file only seems to be torn: a damaged length reaches over a whole write
+    public void endOfBytes() throws AofFormatException {
+        if (seals.isSealIn(buffer, at, end)) {
+            throw new AofFormatException(offset, "the end of what begins there", "a checksum line inside of it");
+        }
+    }
+
+    /// Where the next command begins.
+    public long offset() {
+        return offset;
+    }
+
+    /// The end of the last whole command or transaction.
+    public long wholeOffset() {
+        return wholeOffset;
+    }
+
+    /// The end of the last seal; without one, where the commands begin.
+    public long sealedOffset() {
+        return sealedOffset;
+    }
+
+    public Optional<Seal> lastSeal() {
+        return Optional.ofNullable(seal);
+    }
+
+    /// Whether whole commands came behind [#sealedOffset].
+    public boolean hasUnsealedCommands() {
+        return hasUnsealed;
+    }
+}

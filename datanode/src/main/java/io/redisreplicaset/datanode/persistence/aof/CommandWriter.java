@@ -1,0 +1,157 @@
+package io.redisreplicaset.datanode.persistence.aof;
+
+import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.keyspace.StoredString;
+import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.FloatText;
+import io.redisreplicaset.datanode.value.ElementWalk;
+import io.redisreplicaset.datanode.value.HashValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Writes data as the commands that make them: the base with `aof-use-rdb-preamble no`.
+public final class CommandWriter implements KeyWriter {
+    private static final int ELEMENTS_A_COMMAND = 64;
+
+    /// A command takes no further element when it is this long, and a longer string comes in pieces.
+    private static final int COMMAND_BYTES = 1024 * 1024;
+
+    private final RespWriter out = new RespWriter();
+    private int database = -1;
+
+    private byte[] name = {};
+    private long expireAtMillis;
+    private int stringBytesWritten;
+
+    /// Writes the next command of the present key, and says whether more may follow.
+    private @Nullable BooleanSupplier rest;
+
+    /// The annotation by which `redis-check-aof --truncate-to-timestamp` finds its place.
+    public static byte[] timestamp(long unixSeconds) {
+        return Ascii.bytes("#TS:" + unixSeconds + "\r\n");
+    }
+
+    public void annotate(long unixSeconds) {
+        out.raw(timestamp(unixSeconds));
+    }
+
+    @Override
+    public void library(byte[] source) {
+        write(out, "FUNCTION", "LOAD", source);
+    }
+
+    @Override
+    public void database(int index, long keys, long expiring) {
+        if (index != database) {
+            database = index;
+            write(out, "SELECT", index);
+        }
+    }
+
+    @Override
+    public void entry(StoredKey key) {
+        name = key.bytes();
+        expireAtMillis = key.expireAtMillis();
+        stringBytesWritten = 0;
+        rest = switch (key.encoding()) {
+            case INT, EMBSTR, RAW -> () -> writePiece(key.string());
+            case SHORT_LIST, LIST -> elements("RPUSH", key, walk -> List.of(walk.element()));
+            case NUMBER_SET, SHORT_SET, SET -> elements("SADD", key, walk -> List.of(walk.element()));
+            case SHORT_SORTED_SET, SORTED_SET ->
+                elements("ZADD", key, walk -> List.of(FloatText.bytes(walk.score()), walk.element()));
+            case SHORT_HASH, HASH -> elements("HSET", key, walk -> List.of(walk.element(), walk.value()));
+            case SHORT_EXPIRING_HASH, EXPIRING_HASH -> expiringFields(key.elements());
+            case STREAM -> new StreamRebuild(name, key.stream(), out)::writeNext;
+        };
+    }
+
+    private boolean writePiece(StoredString string) {
+        byte[] piece = new byte[Math.min(COMMAND_BYTES, string.length() - stringBytesWritten)];
+        string.copyOut(stringBytesWritten, piece, 0, piece.length);
+        write(out, stringBytesWritten == 0 ? "SET" : "APPEND", name, piece);
+        stringBytesWritten += piece.length;
+        return stringBytesWritten < string.length();
+    }
+
+    private BooleanSupplier elements(String command, StoredKey key, Function<ElementWalk, List<byte[]>> wordsOf) {
+        ElementWalk walk = key.elements();
+        return () -> {
+            List<byte[]> words = new ArrayList<>(List.of(Ascii.bytes(command), name));
+            boolean isFull = false;
+            long bytes = 0;
+            for (int count = 1; !isFull && walk.next(); count++) {
+                for (byte[] word : wordsOf.apply(walk)) {
+                    words.add(word);
+                    bytes += word.length;
+                }
+                isFull = count == ELEMENTS_A_COMMAND || bytes >= COMMAND_BYTES;
+            }
+            if (words.size() > 2) {
+                out.request(words.toArray(byte[][]::new));
+            }
+            return isFull;
+        };
+    }
+
+    private BooleanSupplier expiringFields(ElementWalk fields) {
+        return () -> {
+            if (!fields.next()) {
+                return false;
+            }
+            byte[] field = fields.element();
+            write(out, "HSET", name, field, fields.value());
+            if (fields.time() != HashValue.STAYS) {
+                write(out, "HPEXPIREAT", name, fields.time(), "FIELDS", 1, field);
+            }
+            return true;
+        };
+    }
+
+    @Override
+    public boolean hasRest() {
+        return rest != null;
+    }
+
+    @Override
+    public void writeRest(int maxBytes) {
+        if (rest != null && !rest.getAsBoolean()) {
+            rest = null;
+            if (expireAtMillis != StoredKey.NO_EXPIRY) {
+                write(out, "PEXPIREAT", name, expireAtMillis);
+            }
+        }
+    }
+
+    /// @param words bytes as they are, anything else as its text
+    static void write(RespWriter to, Object... words) {
+        to.array(words.length);
+        for (Object word : words) {
+            to.bulk(word instanceof byte[] bytes ? bytes : Ascii.bytes(word.toString()));
+        }
+    }
+
+    @Override
+    public void end() {
+        // A file of commands ends with its last command.
+    }
+
+    @Override
+    public byte[] buffer() {
+        return out.buffer();
+    }
+
+    @Override
+    public int size() {
+        return out.length();
+    }
+
+    @Override
+    public void drained() {
+        out.clear();
+    }
+}

@@ -1,0 +1,66 @@
+package io.redisreplicaset.datanode.persistence.aof;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Which files make up the append-only file.
+///
+/// @param increments in the order in which they are loaded
+/// @param replaced parts that a newer base has made needless, the newest first; they are still to be removed
+public record Manifest(Optional<Part> base, List<Part> increments, List<Part> replaced) {
+    public static final Manifest NONE = new Manifest(Optional.empty(), List.of(), List.of());
+
+    private static final String INCREMENT = ".incr.aof";
+
+    /// @param sequence bases and increments are counted apart, each from 1
+    public record Part(String name, long sequence) {}
+
+    public Manifest {
+        increments = List.copyOf(increments);
+        replaced = List.copyOf(replaced);
+    }
+
+    /// The manifest of a single file of Redis before 7.0.
+    public static Manifest ofSingleFile(String name) {
+        return new Manifest(Optional.of(new Part(name, 1)), List.of(), List.of());
+    }
+
+    /// The parts that hold the data, in the order in which they are loaded.
+    public List<Part> parts() {
+        return Stream.concat(base.stream(), increments.stream()).toList();
+    }
+
+    /// @param stem `appendfilename`
+    public Part nextBase(String stem, boolean isSnapshot) {
+        long sequence = base.map(Part::sequence).orElse(0L) + 1;
+        return new Part(stem + "." + sequence + (isSnapshot ? ".base.rdb" : ".base.aof"), sequence);
+    }
+
+    public Part nextIncrement(String stem) {
+        Stream<Part> earlier = replaced.stream().filter(part -> part.name.endsWith(INCREMENT));
+        long last = Stream.concat(increments.stream(), earlier)
+                .mapToLong(Part::sequence)
+                .max()
+                .orElse(0);
+        return new Part(stem + "." + (last + 1) + INCREMENT, last + 1);
+    }
+
+    public Manifest continuedBy(Part increment) {
+        return new Manifest(
+                base, Stream.concat(increments.stream(), Stream.of(increment)).toList(), replaced);
+    }
+
+    /// @param kept the increments that were begun at the instant of the new base, or later
+    public Manifest rebasedOn(Part newBase, List<Part> kept) {
+        Stream<Part> needless = parts().reversed().stream().filter(part -> !kept.contains(part));
+        return new Manifest(
+                Optional.of(newBase),
+                kept,
+                Stream.concat(needless, replaced.stream()).toList());
+    }
+
+    public Manifest withoutReplaced() {
+        return new Manifest(base, increments, List.of());
+    }
+}

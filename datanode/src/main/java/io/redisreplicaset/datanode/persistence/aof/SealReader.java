@@ -1,0 +1,90 @@
+package io.redisreplicaset.datanode.persistence.aof;
+
+import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and checks the [Seal]s of one file. It is shown all bytes of that file in their order.
+final class SealReader {
+    private static final Pattern HISTORY = Pattern.compile(Seal.HISTORY + "([0-9a-f]{40})\r\n");
+    private static final Pattern AT = Pattern.compile(Seal.AT + "(\\d{1,18}) (\\d{1,9}) ([01]) ([0-9a-f]{8})\r\n");
+
+    /// What is left of a seal whose first word is damaged.
+    private static final Pattern LIKE_AT = Pattern.compile("#.{7}\\d+ \\d+ [01] [0-9a-f]{8}\r\n", Pattern.DOTALL);
+
+    /// No marker is nearly as long.
+    private static final int MAX_MARKER_CHARS = 64 * 1024;
+
+    private final CRC32C sum = new CRC32C();
+    private String replicationId = "";
+    private String marker = "";
+
+    void command(byte[] bytes, int from, int length) {
+        if (!replicationId.isEmpty()) {
+            sum.update(bytes, from, length);
+        }
+    }
+
+    /// @param length with the end of the line
+    /// @param offset in the file
+    /// @return the seal that the annotation is; null for any other
+    @Nullable
+    Seal annotation(byte[] bytes, int from, int length, long offset) throws AofFormatException {
+        String line = new String(bytes, from, length, StandardCharsets.UTF_8);
+        if (line.startsWith(Seal.AT) || LIKE_AT.matcher(line).matches()) {
+            Matcher at = require(AT, line, offset);
+            sum.update(bytes, from, at.start(4));
+            return checked(at, offset);
+        }
+        if (line.startsWith(Seal.HISTORY)) {
+            replicationId = require(HISTORY, line, offset).group(1);
+            marker = "";
+            sum.reset();
+        } else if (line.startsWith(Seal.EPOCH) && marker.length() < MAX_MARKER_CHARS) {
+            marker += line.substring(Seal.EPOCH.length()).replace("\r\n", "");
+        }
+        sum.update(bytes, from, length);
+        return null;
+    }
+
+    private Seal checked(Matcher at, long offset) throws AofFormatException {
+        String found = HexFormat.of().toHexDigits((int) sum.getValue());
+        if (replicationId.isEmpty() || !found.equals(at.group(4))) {
+            throw new AofFormatException(offset, "checksum " + at.group(4) + " of the commands before it", found);
+        }
+        sum.reset();
+        return new Seal(
+                replicationId,
+                Long.parseLong(at.group(1)),
+                Integer.parseInt(at.group(2)),
+                marker,
+                at.group(3).equals("1"));
+    }
+
+    private static Matcher require(Pattern form, String line, long offset) throws AofFormatException {
+        Matcher matcher = form.matcher(line);
+        if (!matcher.matches()) {
+            throw new AofFormatException(offset, "a place in the history", "'" + line.strip() + "'");
+        }
+        return matcher;
+    }
+
+    /// Whether a seal was written to its end somewhere in these bytes.
+    boolean isSealIn(byte[] bytes, int from, int to) {
+        byte[] word = Ascii.bytes(Seal.AT);
+        boolean hasBegun = false;
+        for (int at = from; at < to - 1 && !replicationId.isEmpty(); at++) {
+            if (hasBegun && bytes[at] == '\r') {
+                return true;
+            }
+            hasBegun |=
+                    bytes[at] == '#' && Arrays.equals(bytes, at, Math.min(to, at + word.length), word, 0, word.length);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,94 @@
+package io.redisreplicaset.datanode.persistence.aof;
+
+import static io.redisreplicaset.datanode.persistence.aof.CommandWriter.write;
+
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.value.ConsumerReader;
+import io.redisreplicaset.datanode.value.GroupReader;
+import io.redisreplicaset.datanode.value.PendingEntry;
+import io.redisreplicaset.datanode.value.StreamEntries;
+import io.redisreplicaset.datanode.value.StreamReader;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+
+/// The commands that make a stream: its entries, its counters, and each group with its consumers and what they hold.
+/// No command can make a deleted entry pending, so such entries are pending no more, as with Redis.
+final class StreamRebuild {
+    private final byte[] key;
+    private final StreamReader stream;
+    private final RespWriter out;
+    private final StreamEntries entries;
+    private final Iterator<GroupReader> groups;
+
+    private boolean hasCounters;
+    private byte[] group = {};
+    private Iterator<ConsumerReader> consumers = Collections.emptyIterator();
+    private Iterator<PendingEntry> pending = Collections.emptyIterator();
+
+    StreamRebuild(byte[] key, StreamReader stream, RespWriter out) {
+        this.key = key;
+        this.stream = stream;
+        this.out = out;
+        this.entries = stream.entries();
+        this.groups = stream.groups();
+    }
+
+    /// @return false where nothing was left
+    boolean writeNext() {
+        if (!hasCounters) {
+            writeEntryOrCounters();
+        } else if (consumers.hasNext()) {
+            write(out, "XGROUP", "CREATECONSUMER", key, group, consumers.next().name());
+        } else if (pending.hasNext()) {
+            PendingEntry entry = pending.next();
+            write(
+                    out,
+                    "XCLAIM",
+                    key,
+                    group,
+                    entry.consumer().name(),
+                    0,
+                    entry.id(),
+                    "TIME",
+                    entry.deliveredMillis(),
+                    "RETRYCOUNT",
+                    entry.deliveries(),
+                    "JUSTID",
+                    "FORCE");
+        } else if (groups.hasNext()) {
+            GroupReader next = groups.next();
+            group = next.name();
+            consumers = next.consumers();
+            pending = next.pending();
+            write(out, "XGROUP", "CREATE", key, group, next.lastId(), "ENTRIESREAD", next.read());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void writeEntryOrCounters() {
+        if (entries.next()) {
+            List<Object> words = new ArrayList<>(List.of("XADD", key, entries.id()));
+            entries.forEachField((field, value) -> Collections.addAll(words, field, value));
+            write(out, words.toArray());
+            return;
+        }
+        hasCounters = true;
+        if (stream.length() == 0) {
+            // An entry that is trimmed at once leaves an empty stream.
+            write(out, "XADD", key, "MAXLEN", 0, "0-1", "", "");
+        }
+        write(
+                out,
+                "XSETID",
+                key,
+                stream.lastId(),
+                "ENTRIESADDED",
+                stream.added(),
+                "MAXDELETEDID",
+                stream.highestDeletedId());
+    }
+}

@@ -1,0 +1,80 @@
+package io.redisreplicaset.datanode.persistence.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A new base of the append-only file, which a walk writes under a temporary name. [AofFolder#rebase] puts it in force.
+public final class AofBase implements SnapshotTarget {
+    /// With `aof-rewrite-incremental-fsync`, no fsync of an increment queues behind more than this.
+    private static final long BYTES_A_SYNC = 4 * 1024 * 1024;
+
+    /// Java copies each write into a buffer outside of the heap, and keeps that buffer.
+    private static final int BYTES_A_WRITE = 512 * 1024;
+
+    private final Volume volume;
+    private final Path folder;
+    private final Path temporary;
+    private final boolean syncsInSteps;
+
+    private Volume.@Nullable OpenFile file;
+    private long length;
+    private long syncedLength;
+
+    AofBase(Volume volume, Path folder, Path temporary, boolean syncsInSteps) {
+        this.volume = volume;
+        this.folder = folder;
+        this.temporary = temporary;
+        this.syncsInSteps = syncsInSteps;
+    }
+
+    Path temporary() {
+        return temporary;
+    }
+
+    @Override
+    public void begin() throws IOException {
+        volume.makeFolder(folder);
+        volume.remove(temporary);
+        file = volume.open(temporary);
+    }
+
+    @Override
+    public void write(byte[] bytes, int count) throws IOException {
+        Volume.OpenFile open = Objects.requireNonNull(file);
+        for (int at = 0; at < count; at += BYTES_A_WRITE) {
+            open.write(ByteBuffer.wrap(bytes, at, Math.min(BYTES_A_WRITE, count - at)), length + at);
+        }
+        length += count;
+        if (syncsInSteps && length - syncedLength >= BYTES_A_SYNC) {
+            open.sync();
+            syncedLength = length;
+        }
+    }
+
+    @Override
+    public void end() throws IOException {
+        Volume.OpenFile open = Objects.requireNonNull(file);
+        open.sync();
+        open.close();
+    }
+
+    @Override
+    public void discard() {
+        if (file != null) {
+            file.close();
+        }
+        remove();
+    }
+
+    /// Removes the file, unless it was put in force. Any thread that may wait for the disk may call this.
+    public void remove() {
+        try {
+            volume.remove(temporary);
+        } catch (IOException stays) {
+            // The next start removes it.
+        }
+    }
+}

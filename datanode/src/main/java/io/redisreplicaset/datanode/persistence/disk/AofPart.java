@@ -1,0 +1,51 @@
+package io.redisreplicaset.datanode.persistence.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/// A part of the append-only file, as it was found on the disk.
+///
+/// @param writtenBytes without the zeros at its end: after a power cut some file systems have a file's new length, but
+///     not its new bytes
+/// @param beginsWithSnapshot commands may follow that snapshot
+public record AofPart(Path folder, String name, long bytes, long writtenBytes, boolean beginsWithSnapshot) {
+    private static final int BLOCK_BYTES = 8192;
+
+    static AofPart find(Path folder, String name) throws IOException {
+        try (FileChannel file = FileChannel.open(folder.resolve(name), StandardOpenOption.READ)) {
+            String head = new String(read(file, 0, (int) Math.min(6, file.size())), StandardCharsets.ISO_8859_1);
+            return new AofPart(
+                    folder, name, file.size(), withoutZeros(file), head.startsWith("REDIS") || head.equals("VALKEY"));
+        } catch (IOException refused) {
+            throw new IOException(name + " can't be read: " + DiskReason.of(refused), refused);
+        }
+    }
+
+    private static long withoutZeros(FileChannel file) throws IOException {
+        for (long end = file.size(); end > 0; end -= BLOCK_BYTES) {
+            long from = Math.max(0, end - BLOCK_BYTES);
+            byte[] block = read(file, from, (int) (end - from));
+            for (int i = block.length - 1; i >= 0; i--) {
+                if (block[i] != 0) {
+                    return from + i + 1;
+                }
+            }
+        }
+        return 0;
+    }
+
+    private static byte[] read(FileChannel file, long from, int count) throws IOException {
+        byte[] bytes = new byte[count];
+        ByteBuffer rest = ByteBuffer.wrap(bytes);
+        while (rest.hasRemaining()) {
+            if (file.read(rest, from + rest.position()) < 0) {
+                throw new IOException("it has become shorter while it was read");
+            }
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,85 @@
+package io.redisreplicaset.datanode.persistence.disk;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.Executor;
+
+/// The file system of this machine.
+public final class SystemVolume implements Volume {
+    private final Executor sweeper;
+
+    /// @param sweeper waits while the blocks of a removed file are freed, which takes seconds for a large one
+    public SystemVolume(Executor sweeper) {
+        this.sweeper = sweeper;
+    }
+
+    @Override
+    public OpenFile open(Path file) throws IOException {
+        return new SystemFile(FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void remove(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return;
+        }
+        // The name goes at once, and the blocks when the file is closed.
+        SystemFile held = new SystemFile(FileChannel.open(file, StandardOpenOption.READ));
+        try {
+            Files.deleteIfExists(file);
+        } finally {
+            sweeper.execute(held::close);
+        }
+    }
+
+    @Override
+    public void makeFolder(Path folder) throws IOException {
+        Files.createDirectories(folder);
+    }
+
+    @Override
+    public void syncFolder(Path folder) throws IOException {
+        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    private record SystemFile(FileChannel channel) implements OpenFile {
+        @Override
+        public void write(ByteBuffer bytes, long position) throws IOException {
+            long at = position;
+            while (bytes.hasRemaining()) {
+                at += channel.write(bytes, at);
+            }
+        }
+
+        @Override
+        public void truncate(long length) throws IOException {
+            channel.truncate(length);
+        }
+
+        @Override
+        public void sync() throws IOException {
+            channel.force(false);
+        }
+
+        @Override
+        public void close() {
+            try {
+                channel.close();
+            } catch (IOException alreadyBroken) {
+                // What had to be on the disk was fsynced before.
+            }
+        }
+    }
+}

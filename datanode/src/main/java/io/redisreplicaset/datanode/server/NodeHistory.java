@@ -1,0 +1,31 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.engine.HistoryPlace;
+import io.redisreplicaset.datanode.engine.aof.AofHistory;
+import io.redisreplicaset.datanode.engine.member.SetMember;
+import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.persistence.aof.Seal;
+import java.util.Optional;
+
+/// Between the append-only file on one side, and replication and the set on the other.
+record NodeHistory(Replication replication, Optional<SetMember> member) implements AofHistory {
+    @Override
+    public Optional<HistoryPlace> place() {
+        return replication.place();
+    }
+
+    @Override
+    public Optional<String> marker() {
+        return replication.marker();
+    }
+
+    @Override
+    public boolean vouches() {
+        return false;
+    }
+
+    @Override
+    public void stored(Seal seal) {
+        replication.ackWanted();
+    }
+}

@@ -1,0 +1,136 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What a node makes of the folder that it finds.
+final class AofAtStartTest {
+    @TempDir
+    Path folder = Path.of("");
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_last_write_that_is_cut_at_any_byte_is_gone_whole(boolean isMember) throws IOException {
+        AofNode first = new AofNode(folder, isMember).started();
+        first.ask("INCR a");
+        Path increment = first.part("1.incr.aof");
+        int sound = (int) Files.size(increment);
+        long offset = isMember ? first.offset() : 0;
+        first.client.sendTogether("MULTI", "INCR a", "INCR a", "EXEC");
+        first.settle();
+        byte[] whole = Files.readAllBytes(increment);
+
+        for (int length = sound; length < whole.length; length++) {
+            Files.write(increment, Arrays.copyOf(whole, length));
+            AofNode again = new AofNode(folder, isMember).started();
+
+            assertThat(again.ask("GET a"))
+                    .as("cut at %d: %s", length, again.log())
+                    .isEqualTo("\"1\"");
+            assertThat(again.offset()).isEqualTo(offset);
+            assertThat(again.start.isVouchedFor()).isEqualTo(isMember);
+            again.end();
+        }
+    }
+
+    @Test
+    void a_torn_end_is_refused_where_that_is_wanted_or_another_part_follows() throws IOException {
+        AofNode first = AofNode.alone(folder);
+        Files.writeString(first.part("1.incr.aof"), "*2\r\n$4");
+        assertThat(AofNode.alone(folder, "aof-load-truncated no").log())
+                .contains("at offset 0: wanted a whole write, got 6 bytes");
+
+        Files.createFile(first.part("2.incr.aof"));
+        Files.writeString(
+                first.part("manifest"), "file appendonly.aof.2.incr.aof seq 2 type i\n", StandardOpenOption.APPEND);
+
+        assertThat(AofNode.alone(folder).log()).endsWith("and other parts follow it. Exiting.");
+        assertThat(first.part("1.incr.aof")).hasSize(6);
+    }
+
+    @Test
+    void a_damaged_file_is_refused_and_vouches_for_nothing_after_its_repair() throws IOException {
+        AofNode first = AofNode.member(folder);
+        first.ask("SET a early");
+        Path increment = first.part("1.incr.aof");
+        String sound = Files.readString(increment);
+        first.ask("SET a late");
+        Files.writeString(increment, Files.readString(increment).replace("late", "lame"));
+        assertThat(AofNode.member(folder).log()).contains("wanted checksum").endsWith("Exiting.");
+
+        Files.writeString(increment, sound);
+        AofNode repaired = AofNode.member(folder);
+
+        assertThat(repaired.ask("GET a")).isEqualTo("\"early\"");
+        assertThat(repaired.start.isVouchedFor()).isFalse();
+    }
+
+    @Test
+    void a_process_that_acks_before_the_disk_does_not_start_under_the_word_of_an_earlier_one() {
+        AofNode.member(folder).ask("SET a 1");
+        AofNode refused = new AofNode(folder, true);
+        refused.vouches = false;
+        refused.volume.refuses = "write"::equals;
+        assertThat(refused.started().isServing).isFalse();
+
+        AofNode weaker = new AofNode(folder, true);
+        weaker.vouches = false;
+
+        assertThat(weaker.started().start.isVouchedFor()).isTrue();
+        assertThat(AofNode.member(folder).start.isVouchedFor()).isFalse();
+    }
+
+    @Test
+    void a_member_keeps_its_data_and_its_place_when_the_file_goes_and_comes_again() {
+        AofNode first = AofNode.member(folder);
+        first.ask("SET a 1");
+
+        assertThat(AofNode.member(folder, "appendonly no").ask("GET a")).isEqualTo("\"1\"");
+        assertThat(folder.resolve("appendonlydir")).isEmptyDirectory();
+        AofNode third = AofNode.member(folder);
+
+        assertThat(third.start.isVouchedFor()).isFalse();
+        assertThat(third.loaded.marker()).contains(AofNode.MARKER);
+        assertThat(third.offset()).isEqualTo(first.offset());
+        assertThat(AofNode.member(folder).ask("GET a")).isEqualTo("\"1\"");
+    }
+
+    @Test
+    void commands_that_another_server_has_appended_leave_no_place_in_the_history() throws IOException {
+        AofNode first = AofNode.member(folder);
+        first.ask("INCR a");
+        Files.writeString(first.part("1.incr.aof"), "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n", StandardOpenOption.APPEND);
+
+        AofNode again = AofNode.alone(folder);
+
+        assertThat(again.ask("GET a")).isEqualTo("\"2\"");
+        assertThat(again.loaded.place()).isEmpty();
+    }
+
+    @Test
+    void a_key_does_not_expire_before_the_last_command_is_loaded() {
+        AofNode first = AofNode.alone(folder);
+        first.ask("SET a 1 PX 1000");
+        first.ask("BGREWRITEAOF");
+        first.ask("PERSIST a");
+
+        AofNode later = new AofNode(folder, false);
+        later.node.clock.advanceMillis(5000);
+        later.start.begin(true, _ -> {});
+        for (int i = 0; i < 20; i++) {
+            later.node.clock.advanceMillis(200);
+            later.turn();
+        }
+
+        assertThat(later.ask("GET a")).isEqualTo("\"1\"");
+    }
+}

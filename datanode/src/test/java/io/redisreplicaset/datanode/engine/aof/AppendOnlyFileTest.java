@@ -1,0 +1,234 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.MemoryShares;
+import io.redisreplicaset.datanode.engine.snapshot.RandomWrites;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What is written when, and who waits for it.
+final class AppendOnlyFileTest {
+    private static final String REFUSED = "-MISCONF Errors writing to the AOF file: ";
+
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void with_always_writes_and_reads_behind_them_wait_for_one_fsync() {
+        AofNode aof = AofNode.alone(folder);
+        ClientUnderTest second = aof.node.client();
+        ClientUnderTest reader = aof.node.client();
+        int before = aof.volume.syncs;
+
+        assertThat(aof.client.send("INCR a") + second.send("INCR a") + reader.send("GET a"))
+                .isEmpty();
+        assertThat(aof.node.client().send("PING")).isEqualTo("+PONG");
+        aof.settle();
+
+        assertThat(aof.client.received() + second.received() + reader.received())
+                .isEqualTo(":1:2\"2\"");
+        assertThat(aof.volume.syncs - before).isEqualTo(1);
+    }
+
+    @Test
+    void with_everysec_nobody_waits_and_the_file_is_fsynced_once_a_second() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+        int before = aof.volume.syncs;
+
+        for (int i = 1; i <= 30; i++) {
+            assertThat(aof.client.send("SET a v" + i)).isEqualTo("+OK");
+            aof.pass(100);
+            assertThat(aof.part("1.incr.aof")).content().endsWith("v" + i + "\r\n");
+        }
+
+        assertThat(aof.volume.syncs - before).isEqualTo(3);
+    }
+
+    @Test
+    void waitaof_has_the_file_fsynced_whatever_the_policy() {
+        AofNode aof = AofNode.alone(folder, "appendfsync no");
+        aof.client.send("SET a 1");
+        aof.pass(5000);
+
+        assertThat(aof.client.send("WAITAOF 0 0 0")).isEqualTo("[:0, :0]");
+        assertThat(aof.ask("WAITAOF 1 0 0")).isEqualTo("[:1, :0]");
+        assertThat(aof.ask("WAITAOF 1 1 50")).isEmpty();
+        aof.pass(50);
+        assertThat(aof.client.received()).isEqualTo("[:1, :0]");
+    }
+
+    @Test
+    void a_full_disk_refuses_writes_serves_reads_and_is_tried_again() {
+        AofNode aof = AofNode.alone(folder);
+        ClientUnderTest unlucky = aof.node.client();
+        aof.volume.refuses = _ -> true;
+
+        unlucky.send("INCR a");
+        aof.settle();
+
+        assertThat(unlucky.isGone()).isTrue();
+        assertThat(unlucky.received()).isEmpty();
+        assertThat(aof.ask("INCR a")).isEqualTo(REFUSED + "No space left on device");
+        assertThat(aof.ask("GET a")).isEqualTo("\"1\"");
+        assertThat(aof.info()).contains("aof_last_write_status:err");
+        aof.volume.refuses = _ -> false;
+        aof.pass(1000);
+        assertThat(aof.ask("INCR a")).isEqualTo(":2");
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"2\"");
+    }
+
+    @Test
+    void a_file_whose_fsync_has_failed_is_written_anew() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+        aof.client.send("INCR a");
+        aof.volume.refuses = "sync"::equals;
+        aof.pass(1000);
+        assertThat(aof.ask("INCR a")).isEqualTo(REFUSED + "Input/output error");
+
+        aof.volume.refuses = _ -> false;
+        aof.pass(1000);
+
+        assertThat(aof.part("1.incr.aof")).doesNotExist();
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"1\"");
+    }
+
+    @Test
+    void a_slow_disk_makes_writes_wait_and_a_silent_one_refuses_them() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+        aof.worker.hangs = true;
+        aof.client.send("INCR a");
+        aof.pass(10);
+        aof.pass(2100);
+
+        assertThat(aof.ask("INCR a")).isEmpty();
+        assertThat(aof.node.engine.holdsUpstream()).isTrue();
+        assertThat(aof.node.client().send("GET a")).isEqualTo("\"1\"");
+        aof.pass(8000);
+        assertThat(aof.client.received()).isEqualTo(REFUSED + "the disk does not answer");
+        aof.worker.hangs = false;
+        aof.settle();
+        assertThat(aof.ask("INCR a")).isEqualTo(":2");
+        assertThat(aof.info()).contains("aof_delayed_fsync:1");
+    }
+
+    @Test
+    void what_an_upstream_sends_does_not_pile_up_before_a_full_disk() {
+        AofNode aof = AofNode.alone(folder);
+        aof.node.core.memoryUse().shares(new MemoryShares(1L << 30, 1 << 20, 1 << 20));
+        aof.volume.refuses = _ -> true;
+
+        for (int i = 0; i < 50; i++) {
+            aof.node.fromUpstream("APPEND", "a", "x".repeat(10_000));
+            aof.turn();
+            assertThat(aof.node.core.journal().bytes()).isLessThanOrEqualTo(128 * 1024);
+        }
+        aof.volume.refuses = _ -> false;
+        aof.pass(1000);
+
+        assertThat(AofNode.alone(folder).ask("STRLEN a")).isEqualTo(":500000");
+    }
+
+    @Test
+    void a_file_that_has_grown_is_rewritten_and_a_failed_rewrite_stops_no_write() {
+        AofNode aof = AofNode.alone(folder, "auto-aof-rewrite-min-size 1kb");
+        aof.ask("SET a " + "x".repeat(2000));
+        aof.volume.refuses = "makeFolder"::equals;
+        aof.pass(100);
+        aof.pass(100);
+        assertThat(aof.info()).contains("aof_rewrites_consecutive_failures:1", "aof_last_bgrewrite_status:err");
+        assertThat(aof.ask("SET b 1")).isEqualTo("+OK");
+        assertThat(aof.part("2.incr.aof")).isNotEmptyFile();
+
+        aof.volume.refuses = _ -> false;
+        aof.pass(1000);
+
+        assertThat(folder.resolve("appendonlydir").toFile().list())
+                .containsExactlyInAnyOrder(
+                        "appendonly.aof.manifest", "appendonly.aof.2.base.rdb", "appendonly.aof.3.incr.aof");
+    }
+
+    @Test
+    void a_file_that_is_turned_on_counts_once_it_has_its_base() {
+        AofNode aof = AofNode.alone(folder, "appendonly no");
+        aof.ask("INCR a");
+        aof.walker.hangs = true;
+        aof.ask("CONFIG SET appendonly yes");
+
+        assertThat(aof.ask("INCR a")).isEqualTo(":2");
+        assertThat(aof.part("manifest")).doesNotExist();
+        assertThat(aof.file.awaitsFirstBase()).isTrue();
+        aof.walker.hangs = false;
+        aof.settle();
+        aof.ask("CONFIG SET appendonly no");
+        aof.ask("INCR a");
+
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"2\"");
+    }
+
+    @Test
+    void the_base_after_a_full_sync_is_finished_before_the_process_ends() {
+        AofNode aof = AofNode.member(folder);
+        aof.client.send("DEBUG POPULATE 10");
+        aof.file.dataIsReplaced();
+
+        aof.file.flushForExit(true);
+
+        assertThat(AofNode.member(folder).ask("DBSIZE")).isEqualTo(":10");
+    }
+
+    @Test
+    void a_member_does_not_leave_a_file_behind_that_is_older_than_its_data() {
+        assertThat(AofNode.member(folder, "appendonly no").ask("BGREWRITEAOF")).contains("a member of a set");
+        assertThat(AofNode.member(folder).ask("CONFIG SET appendonly no")).contains("a member of a set");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "no"})
+    void every_kind_of_write_comes_back_from_a_master_and_from_its_replica(String preamble) throws IOException {
+        AofNode master = AofNode.alone(folder, "appendfsync no", "aof-use-rdb-preamble " + preamble);
+        Path other = Files.createDirectory(folder.resolve("replica"));
+        AofNode replica = AofNode.alone(other);
+        RandomWrites writes = new RandomWrites(master.node, new Random(preamble.length()));
+
+        for (int i = 0; i < 4000; i++) {
+            writes.next();
+        }
+        master.ask("BGREWRITEAOF");
+        for (int i = 0; i < 500; i++) {
+            writes.next();
+        }
+        master.client.send("SET large " + "x".repeat(300_000));
+        master.file.flushForExit(true);
+        master.node.sendHistoryTo(replica.node);
+        replica.file.flushForExit(true);
+
+        assertThat(AofNode.alone(folder).node.digest()).isEqualTo(master.node.digest());
+        assertThat(AofNode.alone(other).node.digest()).isEqualTo(master.node.digest());
+    }
+
+    @Test
+    void info_has_redis_fields_in_redis_order() {
+        assertThat(AofNode.alone(folder, "appendonly no").info())
+                .containsExactly(
+                        "aof_enabled:0",
+                        "aof_rewrite_in_progress:0",
+                        "aof_rewrite_scheduled:0",
+                        "aof_last_rewrite_time_sec:-1",
+                        "aof_current_rewrite_time_sec:-1",
+                        "aof_last_bgrewrite_status:ok",
+                        "aof_rewrites:0",
+                        "aof_rewrites_consecutive_failures:0",
+                        "aof_last_write_status:ok",
+                        "aof_last_cow_size:0",
+                        "module_fork_in_progress:0",
+                        "module_fork_last_cow_size:0");
+    }
+}

@@ -1,0 +1,181 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
+import io.redisreplicaset.datanode.persistence.disk.Volume;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A file system that knows what a power cut would leave of it, and that refuses what a test tells it to. The files are
+/// really there, for those who read them.
+final class FaultyVolume implements Volume {
+    private final Volume system = new SystemVolume(Runnable::run);
+    private final Map<Path, Content> names = new HashMap<>();
+    private final Map<Path, Content> syncedNames = new HashMap<>();
+    private final Set<Path> unsyncedFolders = new HashSet<>();
+
+    /// Is asked before each call, with its name.
+    Predicate<String> refuses = _ -> false;
+
+    int syncs;
+
+    /// Bytes as characters.
+    private static final class Content {
+        String now = "";
+        String synced = "";
+
+        /// What a failed fsync has dropped: no later one writes it, as in Linux.
+        final BitSet dropped = new BitSet();
+
+        String torn() {
+            return now.length() > synced.length()
+                    ? synced + now.substring(synced.length(), (synced.length() + now.length()) / 2)
+                    : synced;
+        }
+
+        String zeroed() {
+            return synced + "\0".repeat(Math.max(0, now.length() - synced.length()));
+        }
+    }
+
+    /// What may be found after a crash at this moment: each file with its content.
+    Set<Map<Path, String>> remains() {
+        Set<Map<Path, String>> all = new HashSet<>();
+        List<Function<Content, String>> losses =
+                List.of(file -> file.now, file -> file.synced, Content::torn, Content::zeroed);
+        for (Map<Path, Content> kept : keptNames()) {
+            for (Function<Content, String> loss : losses) {
+                Map<Path, String> files = new HashMap<>();
+                kept.forEach((path, content) -> files.put(path, loss.apply(content)));
+                all.add(files);
+            }
+        }
+        return all;
+    }
+
+    /// Of the names that are not fsynced all stay, or none, or any single one.
+    private List<Map<Path, Content>> keptNames() {
+        List<Map<Path, Content>> all =
+                new ArrayList<>(List.of(names, unsyncedFolders.isEmpty() ? syncedNames : Map.of()));
+        Stream.concat(names.keySet().stream(), syncedNames.keySet().stream()).forEach(path -> {
+            Map<Path, Content> one = new HashMap<>(syncedNames);
+            one.compute(path, (_, _) -> names.get(path));
+            all.add(one);
+        });
+        return all;
+    }
+
+    private void ask(String call) throws IOException {
+        if (refuses.test(call)) {
+            throw new IOException("No space left on device");
+        }
+    }
+
+    @Override
+    public OpenFile open(Path path) throws IOException {
+        ask("open");
+        OpenFile file = system.open(path);
+        Content content = names.computeIfAbsent(path, _ -> new Content());
+        content.now = Files.readString(path, StandardCharsets.ISO_8859_1);
+        return new FaultyFile(file, content);
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        ask("rename");
+        system.rename(from, to);
+        names.put(to, Objects.requireNonNullElseGet(names.remove(from), Content::new));
+    }
+
+    @Override
+    public void remove(Path file) throws IOException {
+        ask("remove");
+        system.remove(file);
+        names.remove(file);
+    }
+
+    @Override
+    public void makeFolder(Path folder) throws IOException {
+        ask("makeFolder");
+        if (!Files.exists(folder)) {
+            unsyncedFolders.add(folder);
+            system.makeFolder(folder);
+        }
+    }
+
+    @Override
+    public void syncFolder(Path folder) throws IOException {
+        ask("syncFolder");
+        Predicate<Path> isInside = path -> folder.equals(path.getParent());
+        unsyncedFolders.removeIf(isInside);
+        syncedNames.keySet().removeIf(isInside);
+        names.entrySet().stream()
+                .filter(name -> isInside.test(name.getKey()))
+                .forEach(name -> syncedNames.put(name.getKey(), name.getValue()));
+    }
+
+    private final class FaultyFile implements OpenFile {
+        private final OpenFile file;
+        private final Content content;
+
+        FaultyFile(OpenFile file, Content content) {
+            this.file = file;
+            this.content = content;
+        }
+
+        /// A write that is refused is done by half.
+        @Override
+        public void write(ByteBuffer bytes, long position) throws IOException {
+            int half = bytes.remaining() / 2;
+            append(bytes.slice(bytes.position(), half), position);
+            ask("write");
+            append(bytes.position(bytes.position() + half), position + half);
+        }
+
+        private void append(ByteBuffer bytes, long position) throws IOException {
+            assertThat(position).as("where a write begins").isEqualTo(content.now.length());
+            content.now += StandardCharsets.ISO_8859_1.decode(bytes.duplicate());
+            file.write(bytes, position);
+        }
+
+        @Override
+        public void truncate(long length) throws IOException {
+            ask("truncate");
+            file.truncate(length);
+            content.dropped.clear((int) length, content.now.length());
+            content.now = content.now.substring(0, (int) length);
+        }
+
+        @Override
+        public void sync() throws IOException {
+            if (refuses.test("sync")) {
+                content.dropped.set(Math.min(content.synced.length(), content.now.length()), content.now.length());
+                throw new IOException("Input/output error");
+            }
+            syncs++;
+            char[] kept = content.now.toCharArray();
+            content.dropped.stream().forEach(at -> kept[at] = 0);
+            content.synced = new String(kept);
+        }
+
+        @Override
+        public void close() {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.redisreplicaset.datanode.persistence.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class CommandReaderTest {
+    private static final Seal FIRST = new Seal("a".repeat(40), 100, 3, "set 1 " + "voter,".repeat(40), true);
+    private static final Seal LAST = new Seal(FIRST.replicationId(), 200, 0, FIRST.marker(), true);
+
+    private final ByteArrayOutputStream file = new ByteArrayOutputStream();
+    private final int firstEnd = append(null, FIRST, "SET a " + "x".repeat(100));
+    private final int lastEnd = append(FIRST, LAST, "MULTI", "INCR b", "EXEC", "SET c 0123456789");
+
+    private int append(@Nullable Seal before, Seal seal, String... commands) {
+        RespWriter out = new RespWriter();
+        out.raw(CommandWriter.timestamp(1_700_000_000));
+        for (String command : commands) {
+            out.request(Request.of(command.split(" ", -1)));
+        }
+        SealWriter.sealed(before, List.of(out.toBytes()), seal).forEach(file::writeBytes);
+        return file.size();
+    }
+
+    private static CommandReader read(byte[] bytes, int length, int blockBytes) throws AofFormatException {
+        CommandReader reader = new CommandReader(0, length, 1000);
+        for (int at = 0; at < bytes.length; at += blockBytes) {
+            reader.feed(Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + blockBytes)));
+            for (Request next = reader.next(); next != null; next = reader.next()) {
+                assertThat(next.count()).isPositive();
+            }
+        }
+        reader.endOfBytes();
+        return reader;
+    }
+
+    @Test
+    void blocks_of_any_size_tell_the_same() throws AofFormatException {
+        for (int size = 1; size <= lastEnd; size++) {
+            assertThat(read(file.toByteArray(), lastEnd, size).lastSeal()).contains(LAST);
+        }
+    }
+
+    @Test
+    void a_file_that_is_cut_at_any_byte_is_sound_up_to_its_last_seal() throws AofFormatException {
+        for (int length = 0; length < lastEnd; length++) {
+            assertThat(read(file.toByteArray(), length, 64).sealedOffset()).isEqualTo(length < firstEnd ? 0 : firstEnd);
+        }
+    }
+
+    @Test
+    void any_flipped_bit_is_refused_and_never_taken_for_a_torn_end() {
+        for (int bit = 0; bit < lastEnd * 8; bit++) {
+            byte[] bytes = file.toByteArray();
+            bytes[bit / 8] ^= (byte) (1 << (bit % 8));
+
+            assertThatThrownBy(() -> read(bytes, lastEnd, 64), "bit %d of byte %d", bit % 8, bit / 8)
+                    .isInstanceOf(AofFormatException.class)
+                    .hasMessageMatching("(?s)at offset \\d+: wanted .+, got .+");
+        }
+    }
+
+    @Test
+    void a_command_that_the_heap_has_no_room_for_is_refused() {
+        int end = append(LAST, LAST, "SET a " + "x".repeat(2000));
+
+        assertThatThrownBy(() -> read(file.toByteArray(), end, 64)).hasMessageContaining("at most 1000 bytes");
+    }
+}

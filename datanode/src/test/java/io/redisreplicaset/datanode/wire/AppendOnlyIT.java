@@ -1,0 +1,103 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The append-only file between processes: ours, redis-server and redis-check-aof.
+final class AppendOnlyIT {
+    private static final String[] ALWAYS = {"--appendonly", "yes", "--appendfsync", "always"};
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private static void rewrite(Server server, String preamble) {
+        try (Wire client = server.wire()) {
+            client.say("CONFIG", "SET", "aof-use-rdb-preamble", preamble);
+            assertThat(client.say("BGREWRITEAOF")).endsWith("started");
+        }
+        server.awaitInfo("aof_rewrite_in_progress", "0");
+    }
+
+    private static void write(Server server) {
+        try (Wire client = server.wire()) {
+            for (String line : List.of(
+                    "SELECT 2",
+                    "INCR n",
+                    "SET t v EX 100000",
+                    "RPUSH l a b",
+                    "SADD s 1 x",
+                    "ZINCRBY z 0.1 m",
+                    "HINCRBY h f 1",
+                    "XADD x * f v")) {
+                assertThat(client.say(line.split(" ", -1))).doesNotStartWith("-");
+            }
+        }
+    }
+
+    private void checkWithRedisTool(String name) throws IOException, InterruptedException {
+        Path manifest = folder.resolve(name + "/appendonlydir/appendonly.aof.manifest");
+        Process check = new ProcessBuilder("redis-check-aof", manifest.toString())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(check.waitFor()).as(said).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "no"})
+    void each_program_goes_on_with_the_folder_of_the_other(String preamble) throws IOException, InterruptedException {
+        String digest = "0".repeat(40);
+        for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {
+            try (Server server = program.start(folder, "data", ALWAYS)) {
+                server.awaitInfo("loading", "0");
+                assertThat(server.digest()).isEqualTo(digest);
+                write(server);
+                rewrite(server, preamble);
+                write(server);
+                digest = server.digest();
+                server.killAtOnce();
+            }
+            checkWithRedisTool("data");
+        }
+    }
+
+    @Test
+    void a_replica_that_was_killed_goes_on_from_its_file() throws IOException, InterruptedException {
+        String digest;
+        try (Server master = Program.NODE.start(folder, "master", ALWAYS);
+                Wire client = master.wire()) {
+            write(master);
+            String[] following = {"--appendonly", "yes", "--replicaof", "127.0.0.1 " + master.port()};
+            for (int life = 0; life < 2; life++) {
+                try (Server replica = Program.NODE.start(folder, "replica", following)) {
+                    replica.awaitSyncedWith(master);
+                    client.say("SELECT", "2");
+                    client.say("INCR", "n");
+                    client.say("WAITAOF", "1", "1", "0");
+                    assertThat(replica.digest()).isEqualTo(master.digest());
+                    replica.killAtOnce();
+                }
+                write(master);
+            }
+            assertThat(master.info("sync_full")).isEqualTo("1");
+            assertThat(master.info("sync_partial_ok")).isEqualTo("1");
+            digest = master.digest();
+            master.killAtOnce();
+        }
+
+        // Redis passes over the annotations.
+        try (Server redis = Program.REDIS.start(folder, "master", ALWAYS)) {
+            redis.awaitInfo("loading", "0");
+            assertThat(redis.digest()).isEqualTo(digest);
+        }
+        checkWithRedisTool("replica");
+    }
+}
