@@ -27,7 +27,7 @@ public record UpstreamAddress(String host, int port) {
             }
             try {
                 int port = Integer.parseInt(words.get(1));
-                if (port > 0 && port <= 65535) {
+                if (port >= 0 && port <= 65535) {
                     return new UpstreamAddress(words.get(0), port);
                 }
             } catch (NumberFormatException notWhole) {

@@ -153,6 +153,7 @@ final class ValueTypeTest {
 
         assertThat(type.parse(List.of("10.0.0.1", "6379"))).isEqualTo(new UpstreamAddress("10.0.0.1", 6379));
         assertThat(type.parse(List.of("10.0.0.1 6379"))).isEqualTo(new UpstreamAddress("10.0.0.1", 6379));
+        assertThat(type.parse(List.of("h 0"))).isEqualTo(new UpstreamAddress("h", 0));
         assertThat(type.parse(List.of("NO", "one"))).isEqualTo(UpstreamAddress.NONE);
         assertThat(type.parse(List.of(""))).isEqualTo(UpstreamAddress.NONE);
         assertThat(type.render(new UpstreamAddress("h", 1))).isEqualTo("h 1");
@@ -166,7 +167,7 @@ final class ValueTypeTest {
 
         refuses(type, "host", "wrong number of arguments");
         refuses(type, "host 1 2", "wrong number of arguments");
-        for (String port : List.of("0", "-1", "65536", "x")) {
+        for (String port : List.of("-1", "65536", "x")) {
             refuses(type, "host " + port, "Invalid master port");
         }
     }
