@@ -224,7 +224,7 @@ public final class Directives {
     /// The password itself is no directive: none of `CONFIG GET`, `ps` and a configuration file may show it.
     public static final Directive<String> REPLICASET_PASSWORD_FILE = text("replicaset-password-file", "", Change.START);
     public static final Directive<String> REPLICASET_DURABILITY =
-            choice("replicaset-durability", "async", Change.START, "async", "quorum");
+            choice("replicaset-durability", "async", Change.START, "async", "quorum", "quorum-fsync");
     public static final Directive<Long> REPLICASET_DETECTION_MILLIS =
             whole("replicaset-detection-timeout", 2000, 50, 600_000, Change.START);
     public static final Directive<String> REPLICASET_ISOLATION =

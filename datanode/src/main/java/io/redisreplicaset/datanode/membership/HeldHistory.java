@@ -12,6 +12,10 @@ final class HeldHistory {
     private boolean isLost;
     private boolean hasFallenShort;
 
+    // What this process has seen fsynced.
+    private long storedEpoch;
+    private long storedOffset;
+
     HeldHistory(LoadedHistory loaded, boolean isIntact, long promisedEpochAtBoot) {
         marker = loaded.marker();
         offset = loaded.offset();
@@ -47,6 +51,16 @@ final class HeldHistory {
         return intactness.isIntact();
     }
 
+    void stored(long epoch, long endOffset) {
+        storedEpoch = epoch;
+        storedOffset = endOffset;
+    }
+
+    /// How far the disk has this history; 0 where it lacks even the marker.
+    long storedOffset() {
+        return storedEpoch == epoch() ? storedOffset : 0;
+    }
+
     void reaches(long endOffset) {
         offset = endOffset;
         isLost = false;
@@ -64,6 +78,8 @@ final class HeldHistory {
         offset = 0;
         intactness = new Intactness(false, promisedEpoch, nowNanos);
         isLost = true;
+        // The copy that comes may hold less than the file that it will replace.
+        stored(0, 0);
         hasFallenShort = false;
         return true;
     }

@@ -24,6 +24,7 @@ final class Mastership {
     }
 
     private final boolean holdsReplies;
+    private final boolean waitsForDisk;
     private final QuorumGate quorum = new QuorumGate();
     private final WriteGate writes;
     private boolean isMaster;
@@ -36,6 +37,7 @@ final class Mastership {
 
     Mastership(MembershipConfig config) {
         holdsReplies = config.holdsReplies();
+        waitsForDisk = config.waitsForDisk();
         writes = new WriteGate(config);
     }
 
@@ -48,6 +50,9 @@ final class Mastership {
         toldWritesOpen = false;
         writes.unpark();
         quorum.begin(marker.epoch(), self, marker.voters(), marker.writeQuorum());
+        if (waitsForDisk) {
+            quorum.stored(0);
+        }
         return hasParked ? List.of(new Log(ClientNews.CLIENTS_GO_ON)) : List.of();
     }
 
@@ -70,6 +75,7 @@ final class Mastership {
         writes.unpark();
         List<Effect> effects = new ArrayList<>(hasParked ? List.of(new Log(ClientNews.CLIENTS_GO_ON)) : List.of());
         effects.addAll(noteWrites(nowNanos));
+        effects.addAll(noteMarkerCommitted());
         return effects;
     }
 
@@ -129,9 +135,7 @@ final class Mastership {
     List<Effect> markerAppended(long endOffset, long nowNanos) {
         quorum.markerAppended(endOffset);
         List<Effect> effects = new ArrayList<>(noteWrites(nowNanos));
-        if (quorum.markerIsCommitted()) {
-            effects.addAll(noteMarkerCommitted());
-        }
+        effects.addAll(noteMarkerCommitted());
         return effects;
     }
 
@@ -140,12 +144,23 @@ final class Mastership {
     }
 
     List<Effect> acked(String nodeId, long ackEpoch, long ackedOffset) {
-        boolean markerWasCommitted = quorum.markerIsCommitted();
-        boolean moved = quorum.acked(nodeId, ackEpoch, ackedOffset);
-        return moved && !markerWasCommitted ? noteMarkerCommitted() : List.of();
+        return quorum.acked(nodeId, ackEpoch, ackedOffset) ? noteMarkerCommitted() : List.of();
     }
 
+    /// This node's disk has the history of `storedEpoch` up to `offset`.
+    List<Effect> stored(long storedEpoch, long offset) {
+        if (!waitsForDisk || storedEpoch != epoch) {
+            return List.of();
+        }
+        quorum.stored(offset);
+        return noteMarkerCommitted();
+    }
+
+    /// Tells watchers, once, that the marker is committed.
     private List<Effect> noteMarkerCommitted() {
+        if (committedEpoch == epoch || !quorum.markerIsCommitted()) {
+            return List.of();
+        }
         committedEpoch = epoch;
         return List.of(new Notify(StatusEvent.COMMITTED));
     }

@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /// What the membership is told by the node's configuration.
 ///
-/// @param holdsReplies true with durability `quorum`: an OK waits until the write is committed
+/// @param holdsReplies true with durability `quorum` and `quorum-fsync`: an OK waits until the write is committed
+/// @param waitsForDisk true with durability `quorum-fsync`: this node's copy of a write counts once it is fsynced
 /// @param closesWritesWhenIsolated with three voters or more, refuse writes where no majority was heard for
 ///     `isolationTimeoutNanos`
 /// @param detectionTimeoutNanos how long a peer may be silent before it is suspected
@@ -13,6 +14,7 @@ public record MembershipConfig(
         String setId,
         String name,
         boolean holdsReplies,
+        boolean waitsForDisk,
         boolean closesWritesWhenIsolated,
         long isolationTimeoutNanos,
         long detectionTimeoutNanos) {

@@ -47,10 +47,9 @@ public final class NodeMembership {
         config.requireOwn(onDisk.setId(), "node.meta");
         loaded.marker().ifPresent(marker -> config.requireOwn(marker.setId(), "the data"));
         boolean isNewDisk = metaOnDisk.isEmpty();
-        boolean isExactlyWhatItHeld =
-                onDisk.cleanShutdown().map(loaded::isExactly).orElse(false);
-        NodeState node =
-                new NodeState(config, onDisk, loaded, isNewDisk || isExactlyWhatItHeld || loaded.everyAckWasOnDisk());
+        // Where the record of an orderly stop contradicts the log, the log is not the one that was written.
+        boolean holdsAll = onDisk.cleanShutdown().map(loaded::isExactly).orElse(loaded.everyAckWasOnDisk());
+        NodeState node = new NodeState(config, onDisk, loaded, isNewDisk || holdsAll);
         List<Effect> effects = new ArrayList<>();
         // The clean-shutdown record is used up before anything new is acked, or it would vouch for that too.
         effects.add(node.promises.write());
@@ -233,6 +232,23 @@ public final class NodeMembership {
             effects.add(new Notify(StatusEvent.ROLE));
         }
         return effects;
+    }
+
+    /// The log is fsynced: a restart would find the history of `epoch` up to `offset`. More may be acked now.
+    public List<Effect> stored(long epoch, long offset) {
+        node.history.stored(epoch, offset);
+        return node.mastership.stored(epoch, offset);
+    }
+
+    /// Whether a log that has the data as they are now may tell the next process that it holds all that was acked: see
+    /// [LoadedHistory#everyAckWasOnDisk].
+    public boolean vouchesForLog() {
+        return node.config.waitsForDisk() && node.history.isIntact();
+    }
+
+    /// Whether the node holds more than it has acked, and could lose that in a crash and still be intact.
+    public boolean awaitsDisk() {
+        return node.ackableOffset() < node.history.offset();
     }
 
     /// Lets time pass. Call at [#nextDeadlineNanos] or soon after.

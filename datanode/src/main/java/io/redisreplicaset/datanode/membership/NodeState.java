@@ -40,6 +40,11 @@ final class NodeState {
         return epoch;
     }
 
+    /// How much of its history this node answers for.
+    long ackableOffset() {
+        return config.waitsForDisk() ? history.storedOffset() : history.offset();
+    }
+
     boolean isMaster() {
         return role == Role.MASTER;
     }

@@ -22,6 +22,10 @@ final class QuorumGate {
     private long epoch;
     private int othersNeeded;
     private long ownOffset;
+
+    /// How far the master's own copy counts.
+    private long storedOffset = Long.MAX_VALUE;
+
     private long markerEndOffset = NOT_APPENDED;
     private long committedOffset;
     private boolean isCounting;
@@ -58,9 +62,13 @@ final class QuorumGate {
     /// The master's own copy reaches `endOffset`.
     void appended(long endOffset) {
         ownOffset = endOffset;
-        if (othersNeeded == 0) {
-            commitUpTo(endOffset);
-        }
+        commit();
+    }
+
+    /// The master's own copy counts only up to `offset`, which its disk has. Without this call all of it counts.
+    void stored(long offset) {
+        storedOffset = offset;
+        commit();
     }
 
     /// True where the committed offset moved.
@@ -79,7 +87,7 @@ final class QuorumGate {
             return false;
         }
         moveUp(rank, offset);
-        return commitUpTo(ackedOffsets[byOffset[othersNeeded - 1]]);
+        return commit();
     }
 
     private int rankOf(String nodeId) {
@@ -102,7 +110,8 @@ final class QuorumGate {
         byOffset[to] = moving;
     }
 
-    private boolean commitUpTo(long offset) {
+    private boolean commit() {
+        long offset = Math.min(storedOffset, othersNeeded == 0 ? ownOffset : ackedOffsets[byOffset[othersNeeded - 1]]);
         if (!isCounting || offset < markerEndOffset || offset <= committedOffset) {
             return false;
         }

@@ -54,10 +54,11 @@ public final class ReplicaSide {
         NodeMeta durable = node.promises.durable();
         boolean mayAck = node.isReplica()
                 && node.history.epoch() > 0
+                && (!node.config.waitsForDisk() || node.ackableOffset() > 0)
                 && durable.promisedEpoch() >= node.history.epoch()
                 && durable.cleanShutdown().isEmpty();
         return mayAck
-                ? Optional.of(new Ack(node.nodeId(), node.history.epoch(), node.history.offset()))
+                ? Optional.of(new Ack(node.nodeId(), node.history.epoch(), node.ackableOffset()))
                 : Optional.empty();
     }
 

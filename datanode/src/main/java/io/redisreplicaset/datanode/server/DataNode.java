@@ -282,7 +282,7 @@ final class DataNode {
         public void loaded(LoadedFacts facts) {
             replication.start();
             try {
-                membership.ifPresent(present -> present.boot(facts));
+                membership.ifPresent(present -> present.boot(facts, loading.isVouchedFor()));
             } catch (IllegalArgumentException refused) {
                 // A folder of another set, or of a future release: somebody must look, and nothing was changed.
                 log.warning("The node can't start: " + refused.getMessage());

@@ -52,6 +52,11 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         } catch (IllegalArgumentException invalid) {
             throw new ConfigException("replicaset: " + invalid.getMessage());
         }
+        if (config.waitsForDisk()) {
+            settings.set(Directives.APPEND_ONLY, true);
+            settings.set(Directives.APPEND_FSYNC, "always");
+            settings.set(Directives.NO_FSYNC_ON_REWRITE, false);
+        }
         SetPassword password = PasswordFile.ofTheSet(settings);
         MetaFile disk = MetaFile.lock(folder);
         disk.damage().ifPresent(what -> core.log().warning("One of two copies is used: " + what));
@@ -65,7 +70,8 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         return new MembershipConfig(
                 setId,
                 settings.get(Directives.REPLICASET_NAME),
-                settings.get(Directives.REPLICASET_DURABILITY).equals("quorum"),
+                !settings.get(Directives.REPLICASET_DURABILITY).equals("async"),
+                settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync"),
                 settings.get(Directives.REPLICASET_ISOLATION).equals("close-writes"),
                 settings.whole(Directives.REPLICASET_ISOLATION_MILLIS) * NANOS_A_MILLI,
                 settings.whole(Directives.REPLICASET_DETECTION_MILLIS) * NANOS_A_MILLI);
@@ -79,14 +85,15 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
 
     /// The data is loaded.
     ///
+    /// @param everyAckWasOnDisk by the word of the append-only file
     /// @throws IllegalArgumentException the folder belongs to another set
-    void boot(LoadedFacts facts) {
+    void boot(LoadedFacts facts, boolean everyAckWasOnDisk) {
         member.boot(
                 disk.remembered(),
                 new LoadedHistory(
                         facts.marker().map(HistoryMarker::parse),
                         facts.place().map(HistoryPlace::replicationId),
                         facts.place().map(HistoryPlace::offset).orElse(0L),
-                        false));
+                        everyAckWasOnDisk));
     }
 }

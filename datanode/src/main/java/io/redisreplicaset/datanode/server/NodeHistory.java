@@ -21,11 +21,12 @@ record NodeHistory(Replication replication, Optional<SetMember> member) implemen
 
     @Override
     public boolean vouches() {
-        return false;
+        return member.filter(SetMember::vouchesForLog).isPresent();
     }
 
     @Override
     public void stored(Seal seal) {
+        member.ifPresent(present -> present.stored(seal.marker(), seal.offset()));
         replication.ackWanted();
     }
 }

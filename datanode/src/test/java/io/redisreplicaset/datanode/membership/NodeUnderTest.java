@@ -43,7 +43,7 @@ final class NodeUnderTest {
     }
 
     static MembershipConfig config(boolean holdsReplies, boolean closesWhenIsolated) {
-        return new MembershipConfig(SET, "cache-0", holdsReplies, closesWhenIsolated, 2 * SECOND, 2 * SECOND);
+        return new MembershipConfig(SET, "cache-0", holdsReplies, false, closesWhenIsolated, 2 * SECOND, 2 * SECOND);
     }
 
     static NodeUnderTest async() {
@@ -52,6 +52,11 @@ final class NodeUnderTest {
 
     static NodeUnderTest quorum() {
         return new NodeUnderTest(config(true, false), Optional.empty(), LoadedHistory.nothing());
+    }
+
+    static NodeUnderTest quorumFsync(Optional<NodeMeta> disk, LoadedHistory loaded) {
+        return new NodeUnderTest(
+                new MembershipConfig(SET, "cache-0", true, true, false, 2 * SECOND, 2 * SECOND), disk, loaded);
     }
 
     static NodeUnderTest closingWhenIsolated() {

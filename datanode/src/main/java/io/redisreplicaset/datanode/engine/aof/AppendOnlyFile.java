@@ -84,7 +84,15 @@ public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, Info
         });
     }
 
-    private void steer() {
+    private void steer() throws ConfigException {
+        Settings settings = core.settings();
+        boolean syncsAlways = settings.get(Directives.APPEND_FSYNC).equals("always")
+                && !settings.isOn(Directives.NO_FSYNC_ON_REWRITE);
+        if (ports.isMember
+                && !syncsAlways
+                && settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync")) {
+            throw new ConfigException("with replicaset-durability quorum-fsync every write is fsynced");
+        }
         writer.steer(core.clock().nanos());
     }
 

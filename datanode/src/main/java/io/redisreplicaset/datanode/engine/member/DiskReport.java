@@ -4,4 +4,6 @@ package io.redisreplicaset.datanode.engine.member;
 ///
 /// @param canPromise a promise can be written now. A full disk still takes one: `node.meta` has its room
 /// @param error what the disk refuses, in plain words; empty where all is well
-record DiskReport(boolean canPromise, String error) {}
+/// @param isAwaited the node holds writes that it will ack when the disk has them
+/// @param lacksBase the node acks nothing before its append-only file has a new base
+record DiskReport(boolean canPromise, String error, boolean isAwaited, boolean lacksBase) {}

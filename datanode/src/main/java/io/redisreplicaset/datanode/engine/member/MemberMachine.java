@@ -26,16 +26,19 @@ import org.jspecify.annotations.Nullable;
 final class MemberMachine {
     private final EngineCore core;
     private final boolean holdsReplies;
+    private final boolean waitsForDisk;
     private final StatusWatchers watchers;
     private @Nullable Ports ports;
     private @Nullable MetaWriter meta;
     private @Nullable NodeMembership membership;
     private boolean isLeaving;
+    private boolean lackedBase;
     private long appendedOffset;
 
     MemberMachine(EngineCore core, MembershipConfig config) {
         this.core = core;
         this.holdsReplies = config.holdsReplies();
+        this.waitsForDisk = config.waitsForDisk();
         this.watchers = new StatusWatchers(core, this::writeStatus);
     }
 
@@ -105,7 +108,11 @@ final class MemberMachine {
                 membership().status(core.clock().nanos()),
                 core,
                 ports().replication(),
-                new DiskReport(promises.canPromise(), trouble));
+                new DiskReport(promises.canPromise(), trouble, membership().awaitsDisk(), lacksBase()));
+    }
+
+    private boolean lacksBase() {
+        return waitsForDisk && core.journal().file().syncedOffset() < 0;
     }
 
     // ------------------------------------------------------------------ effects
@@ -197,6 +204,10 @@ final class MemberMachine {
         meta().heardOfSaves(ports().saves().trouble());
         meta().endOfTurn(nowNanos);
         releaseReplies();
+        if (lackedBase && !lacksBase()) {
+            watchers.push("synced");
+        }
+        lackedBase = lacksBase();
         watchers.keepAlive(nowNanos);
     }
 

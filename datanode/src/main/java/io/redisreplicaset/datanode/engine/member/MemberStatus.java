@@ -14,7 +14,7 @@ import java.util.List;
 
 /// The status map of `config/docs/node-protocol.md`, from the membership's part and the engine's.
 final class MemberStatus {
-    private static final int FIELDS = 37;
+    private static final int FIELDS = 38;
 
     private MemberStatus() {}
 
@@ -57,7 +57,7 @@ final class MemberStatus {
         LinkReport link = replication.link();
         text(reply, "linkStatus", link.status());
         whole(reply, "linkDownMs", link.downMillis());
-        truth(reply, "synced", link.isSynced());
+        truth(reply, "synced", link.isSynced() && !disk.lacksBase());
         text(reply, "upstreamError", link.failure());
         truth(reply, "writesOpen", status.writesOpen());
         truth(reply, "paused", status.paused());
@@ -66,6 +66,7 @@ final class MemberStatus {
         text(reply, "durability", core.settings().get(Directives.REPLICASET_DURABILITY));
         truth(reply, "canPromise", disk.canPromise());
         text(reply, "diskError", disk.error());
+        truth(reply, "awaitsDisk", disk.isAwaited());
         replicas(reply, replication);
         peers(reply, status.peers());
     }

@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParties;
 import io.redisreplicaset.datanode.engine.snapshot.Saves;
 import io.redisreplicaset.datanode.login.SetPassword;
+import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.MembershipConfig;
@@ -56,6 +57,10 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
     private final MemberPeers peers;
     private final ReplicasetCommand command;
 
+    // A marker is parsed once, not at each fsync.
+    private String storedMarker = "";
+    private long storedEpoch;
+
     public SetMember(EngineCore core, MembershipConfig config, SetPassword password) {
         this.core = core;
         this.config = config;
@@ -81,6 +86,27 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
                 .notice("Member of set " + config.setId() + " as " + config.name() + ", node id "
                         + boot.membership().nodeId() + ", "
                         + boot.membership().role().word());
+    }
+
+    /// See [NodeMembership#vouchesForLog]. Until the data is loaded: whether this process would keep such a word.
+    public boolean vouchesForLog() {
+        NodeMembership membership = machine.membershipIfLoaded();
+        return membership == null ? config.waitsForDisk() : membership.vouchesForLog();
+    }
+
+    /// The append-only file is fsynced up to `offset`.
+    ///
+    /// @param marker the text of the last one before that offset; empty for none
+    public void stored(String marker, long offset) {
+        NodeMembership membership = machine.membershipIfLoaded();
+        if (membership == null) {
+            return;
+        }
+        if (!marker.equals(storedMarker)) {
+            storedMarker = marker;
+            storedEpoch = marker.isEmpty() ? 0 : HistoryMarker.parse(marker).epoch();
+        }
+        machine.carryOut(membership.stored(storedEpoch, offset));
     }
 
     /// For replication.

@@ -41,7 +41,8 @@ final class MemberStatusTest {
         FakeReplication replication = new FakeReplication();
         replication.link = new LinkReport("up", -1, "");
         replication.attached.add(new AttachedReplica("disk-2", "10.0.0.3:6379", 1234567890000L));
-        MemberStatus.write(reply, MEMBER, new EngineUnderTest().core, replication, new DiskReport(true, ""));
+        MemberStatus.write(
+                reply, MEMBER, new EngineUnderTest().core, replication, new DiskReport(true, "", false, false));
         return new String(reply.toBytes(), StandardCharsets.UTF_8).replace("\r", "");
     }
 

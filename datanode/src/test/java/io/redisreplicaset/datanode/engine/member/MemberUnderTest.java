@@ -42,7 +42,7 @@ final class MemberUnderTest {
     }
 
     private MemberUnderTest(boolean isLoaded) {
-        MembershipConfig config = new MembershipConfig("set-1", "cache-0", false, false, 2 * SECOND, 2 * SECOND);
+        MembershipConfig config = new MembershipConfig("set-1", "cache-0", false, false, false, 2 * SECOND, 2 * SECOND);
         member = new SetMember(engine.core, config, new SetPassword("between-nodes", new Random(1)));
         var memory = new SetMember.MemberDisk(this::store, disk, Runnable::run);
         member.connect(new SetMember.Ports(memory, replication, _ -> {}, dropped::add, new SavesUnderTest()));

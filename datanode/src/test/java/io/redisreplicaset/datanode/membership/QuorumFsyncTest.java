@@ -1,0 +1,89 @@
+package io.redisreplicaset.datanode.membership;
+
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.ONE;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.SELF;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.SET;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.THREE_VOTERS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// With durability `quorum-fsync` a copy counts when its disk has it.
+final class QuorumFsyncTest {
+    private static final ReplicationId REPLID = new ReplicationId("d".repeat(40));
+    private static final HistoryMarker THIRD = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
+
+    private final NodeUnderTest it = NodeUnderTest.quorumFsync(Optional.empty(), LoadedHistory.nothing());
+
+    private void followTo(long offset) {
+        it.asReplicaIn(3).carryOut(it.node.replica().markerApplied(THIRD, offset));
+    }
+
+    private NodeUnderTest restartedAt(long offset, boolean isVouchedFor) {
+        return NodeUnderTest.quorumFsync(
+                it.disk, new LoadedHistory(Optional.of(THIRD), Optional.of(REPLID), offset, isVouchedFor));
+    }
+
+    @Test
+    void a_master_commits_nothing_that_its_own_disk_lacks() {
+        it.asMasterOf(3).write();
+        it.carryOut(it.node.acked(ONE, 3, 110));
+        it.carryOut(it.node.stored(2, 500));
+        assertThat(it.node.repliesReleasedUpToOffset()).isZero();
+
+        it.carryOut(it.node.stored(3, 100));
+
+        assertThat(it.node.repliesReleasedUpToOffset()).isEqualTo(100);
+        assertThat(it.status().committedEpoch()).isEqualTo(3);
+    }
+
+    @Test
+    void a_replica_acks_what_its_disk_has_of_the_history_that_it_holds() {
+        followTo(150);
+        it.carryOut(it.node.stored(2, 140));
+        assertThat(it.node.replica().ack()).isEmpty();
+
+        it.carryOut(it.node.stored(3, 120));
+
+        assertThat(it.node.replica().ack()).contains(new ReplicaSide.Ack(SELF, 3, 120));
+        assertThat(it.node.awaitsDisk()).isTrue();
+    }
+
+    @Test
+    void the_file_of_a_history_that_was_given_up_does_not_count_for_the_copy() {
+        followTo(150);
+        it.carryOut(it.node.stored(3, 150));
+
+        it.carryOut(it.node.replica().historyGivenUp(it.now));
+        followTo(120);
+
+        assertThat(it.node.replica().ack()).isEmpty();
+        assertThat(it.node.vouchesForLog()).isFalse();
+    }
+
+    @Test
+    void what_was_loaded_is_acked_only_when_this_process_has_fsynced_it() {
+        followTo(150);
+
+        assertThat(restartedAt(150, true).node.replica().ack()).isEmpty();
+    }
+
+    @Test
+    void only_an_intact_node_that_waits_for_its_disk_vouches() {
+        followTo(150);
+
+        assertThat(restartedAt(150, true).node.vouchesForLog()).isTrue();
+        assertThat(restartedAt(150, false).node.vouchesForLog()).isFalse();
+        assertThat(NodeUnderTest.quorum().node.vouchesForLog()).isFalse();
+    }
+
+    @Test
+    void a_log_that_ends_before_an_orderly_stop_is_not_believed() {
+        followTo(150);
+        it.carryOut(it.node.stop(REPLID));
+
+        assertThat(restartedAt(140, true).status().intact()).isFalse();
+    }
+}
