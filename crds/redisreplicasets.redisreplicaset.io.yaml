@@ -670,10 +670,11 @@ spec:
                 type: object
               durability:
                 default: Async
-                description: "When a client hears OK. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the write, so that no failover can lose it; needs three replicas."
+                description: "When a client hears OK. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority has it on disk, so that no power cut can lose it either; needs persistence too."
                 enum:
                 - Async
                 - Quorum
+                - QuorumFsync
                 type: string
               failover:
                 default:
@@ -874,7 +875,10 @@ spec:
             x-kubernetes-validations:
             - fieldPath: .durability
               message: Quorum needs 3 replicas or more
-              rule: self.durability != 'Quorum' || self.replicas >= 3
+              rule: self.durability == 'Async' || self.replicas >= 3
+            - fieldPath: .durability
+              message: QuorumFsync needs persistence.enabled
+              rule: self.durability != 'QuorumFsync' || (has(self.persistence) && self.persistence.enabled)
             - fieldPath: .config
               message: a key is a redis.conf directive in lower case
               rule: "!has(self.config) || self.config.all(k, k.matches('^[a-z][a-z0-9-]{0,63}$'))"
@@ -1071,6 +1075,7 @@ spec:
                 enum:
                 - Async
                 - Quorum
+                - QuorumFsync
                 type: string
               epoch:
                 description: The highest epoch that was ever reserved; each mastership has one of its own.

@@ -5,7 +5,9 @@
 - {case: replicas in quotes, field: spec.replicas, spec: {replicas: "3"}}
 - {case: half a node, field: spec.replicas, spec: {replicas: 2.5}}
 - {case: Quorum with two nodes, field: spec.durability, spec: {replicas: 2, durability: Quorum}}
-- {case: a durability of another release, field: spec.durability, spec: {durability: QuorumFsync}}
+- {case: a durability of another release, field: spec.durability, spec: {durability: Everywhere}}
+- {case: QuorumFsync without volumes, field: spec.durability, spec: {durability: QuorumFsync}}
+- {case: QuorumFsync with two nodes, field: spec.durability, spec: {replicas: 2, durability: QuorumFsync, persistence: {enabled: true, size: 1Gi}}}
 - {case: a word in another spelling, field: spec.durability, spec: {durability: quorum}}
 - {case: a topology that is none, field: spec.topology.type, spec: {topology: {type: Ring}}}
 - {case: a topology that is no map, field: spec.topology, spec: {topology: Star}}

@@ -9,6 +9,8 @@
   spec: {replicas: 9}
 - case: Quorum with the fewest nodes
   spec: {replicas: 3, durability: Quorum}
+- case: QuorumFsync on volumes
+  spec: {durability: QuorumFsync, persistence: {enabled: true, size: 1Gi}}
 - case: a chain
   spec: {topology: {type: Chain}}
 - case: the shortest and the longest timeouts

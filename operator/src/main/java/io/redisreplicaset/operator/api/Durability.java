@@ -6,16 +6,31 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public enum Durability {
     /// At once, as Redis does. What a partition can lose is bounded by the isolation timeout.
     @JsonProperty("Async")
-    ASYNC("async"),
+    ASYNC("Async", "async"),
 
     /// Once a quorum of voters holds the write in memory.
     @JsonProperty("Quorum")
-    QUORUM("quorum");
+    QUORUM("Quorum", "quorum"),
 
+    /// Once a quorum of voters has the write on disk.
+    @JsonProperty("QuorumFsync")
+    QUORUM_FSYNC("QuorumFsync", "quorum-fsync");
+
+    private final String word;
     private final String directive;
 
-    Durability(String directive) {
+    Durability(String word, String directive) {
+        this.word = word;
         this.directive = directive;
+    }
+
+    /// As the resource has it.
+    public String word() {
+        return word;
+    }
+
+    public boolean waitsForQuorum() {
+        return this != ASYNC;
     }
 
     /// The value of the data node's `replicaset-durability` directive.

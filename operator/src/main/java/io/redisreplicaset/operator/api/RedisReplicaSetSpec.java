@@ -23,9 +23,13 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonDeserialize(using = SpecReader.class)
 @ValidationRule(
-        value = "self.durability != 'Quorum' || self.replicas >= " + Bounds.MIN_REPLICAS_FOR_QUORUM,
+        value = "self.durability == 'Async' || self.replicas >= " + Bounds.MIN_REPLICAS_FOR_QUORUM,
         fieldPath = ".durability",
         message = "Quorum needs 3 replicas or more")
+@ValidationRule(
+        value = "self.durability != 'QuorumFsync' || (has(self.persistence) && self.persistence.enabled)",
+        fieldPath = ".durability",
+        message = "QuorumFsync needs persistence.enabled")
 @ValidationRule(
         value = "!has(self.config) || self.config.all(k, k.matches('" + ConfigKeys.KEY_REGEX + "'))",
         fieldPath = ".config",
@@ -76,7 +80,8 @@ public record RedisReplicaSetSpec(
 
         @JsonPropertyDescription(
                 "When a client hears OK. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the"
-                        + " write, so that no failover can lose it; needs three replicas.")
+                        + " write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority"
+                        + " has it on disk, so that no power cut can lose it either; needs persistence too.")
         @Default("Async")
         Durability durability,
 

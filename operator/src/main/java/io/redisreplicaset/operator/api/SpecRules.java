@@ -69,11 +69,14 @@ public final class SpecRules {
     private void nodes(RedisReplicaSetSpec spec) {
         range("spec.replicas", spec.replicas(), Bounds.MIN_REPLICAS, Bounds.MAX_REPLICAS);
         length("spec.image", spec.image(), Bounds.IMAGE_CHARS);
-        if (spec.durability() == Durability.QUORUM && spec.replicas() < Bounds.MIN_REPLICAS_FOR_QUORUM) {
+        if (spec.durability().waitsForQuorum() && spec.replicas() < Bounds.MIN_REPLICAS_FOR_QUORUM) {
             problem(
                     "spec.durability",
                     "Async, or " + Bounds.MIN_REPLICAS_FOR_QUORUM + " replicas or more",
-                    "Quorum with " + spec.replicas());
+                    spec.durability().word() + " with " + spec.replicas());
+        }
+        if (spec.durability() == Durability.QUORUM_FSYNC && !spec.persistence().enabled()) {
+            problem("spec.durability", "Async or Quorum, or persistence.enabled", "QuorumFsync without volumes");
         }
         range(
                 "spec.terminationGracePeriodSeconds",

@@ -61,7 +61,8 @@ final class NodeStatusReader {
                 new NodeStatus.Writes(
                         map.flag("writesOpen", false), map.flag("paused", false), map.whole("committedEpoch", 0)),
                 link(map),
-                new NodeStatus.Disk(map.flag("canPromise", true), map.text("diskError", "")),
+                new NodeStatus.Disk(
+                        map.flag("canPromise", true), map.text("diskError", ""), map.flag("awaitsDisk", false)),
                 map.flag("shuttingDown", false),
                 (int) map.whole("priority", DEFAULT_PRIORITY),
                 map.has("peers") ? peers(map) : List.of());

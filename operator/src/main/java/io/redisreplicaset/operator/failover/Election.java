@@ -248,6 +248,7 @@ final class Election {
         long holders = group.voters().stream()
                 .flatMap(voter -> view.fresh(voter).stream())
                 .filter(status -> masters.filter(status.position()::equals).isPresent())
+                .filter(status -> !status.disk().isAwaited())
                 .count();
         return holders >= group.writeQuorum();
     }

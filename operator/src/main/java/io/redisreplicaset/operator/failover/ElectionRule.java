@@ -54,7 +54,7 @@ record ElectionRule(
 
     int needed(VoterGroup group) {
         return switch (durability) {
-            case QUORUM -> group.electionQuorum();
+            case QUORUM, QUORUM_FSYNC -> group.electionQuorum();
             case ASYNC -> group.size() <= FEW_VOTERS ? 1 : group.majority();
         };
     }

@@ -55,9 +55,13 @@ final class PausedMaster {
             return open.waitingShortly(
                     List.of(new Action.Pause(name, seconds * 1000)), "holding the writes of " + name);
         }
-        boolean haveMet = view.fresh(target)
-                .filter(status -> status.position().equals(master.get().position()))
-                .isPresent();
+        // Replies that wait for a disk get out before the fence, unless that disk is why the master is relieved.
+        boolean awaitsOwnDisk = master.get().disk().isAwaited() && master.get().hasHealthyDisk();
+        boolean haveMet = !awaitsOwnDisk
+                && view.fresh(target)
+                        .filter(status -> status.position().equals(master.get().position()))
+                        .filter(status -> !status.disk().isAwaited())
+                        .isPresent();
         return haveMet
                 ? open.fence()
                 : open.waitingShortly(

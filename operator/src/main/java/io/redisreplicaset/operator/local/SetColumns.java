@@ -45,7 +45,7 @@ final class SetColumns {
                         phase == null ? "" : phase.word(),
                         age(Instant.parse(set.getMetadata().getCreationTimestamp()), now),
                         String.valueOf(status.epoch()),
-                        capitalized(durability.directive()),
+                        durability.word(),
                         capitalized(set.getSpec().topology().type().name()),
                         last == null ? "" : age(last.at(), now))));
     }

@@ -59,7 +59,8 @@ public record NodeStatus(
 
     /// @param canPromise it takes a promise now, as a full one still does
     /// @param error what it refuses, in plain words; empty where all is well
-    public record Disk(boolean canPromise, String error) {}
+    /// @param isAwaited the node holds writes that a crash would take without costing it its intactness
+    public record Disk(boolean canPromise, String error, boolean isAwaited) {}
 
     public NodeStatus {
         peers = List.copyOf(peers);

@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.topology;
 
-import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
@@ -94,7 +93,8 @@ final class RollingUpdate {
             return new Plan(List.of(), Optional.empty());
         }
         Optional<Voter> voter = view.record().config().named(node.name());
-        boolean losesItsDisk = !view.intent().persistent() && view.intent().durability() == Durability.QUORUM;
+        boolean losesItsDisk =
+                !view.intent().persistent() && view.intent().durability().waitsForQuorum();
         if (voter.isPresent() && losesItsDisk) {
             Wish.ChangeVoters wish =
                     VoterPlan.without(view, voter.get(), node.name() + " is replaced and loses its disk");

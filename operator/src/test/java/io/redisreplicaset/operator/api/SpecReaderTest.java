@@ -66,13 +66,13 @@ final class SpecReaderTest {
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet
                 metadata: {name: cache}
-                spec: {replicas: 5, durability: QuorumFsync}
+                spec: {replicas: 5, durability: Everywhere}
                 """, RedisReplicaSet.class);
 
         assertThat(set.getMetadata().getName()).isEqualTo("cache");
         assertThat(SpecRules.problems(set, null))
                 .extracting(Problem::sentence)
-                .containsExactly("spec.durability: wanted one of Async, Quorum, got \"QuorumFsync\"");
+                .containsExactly("spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Everywhere\"");
     }
 
     @Test

@@ -393,6 +393,10 @@ final class ElectionTest {
         assertThat(lacking(change(set, third)).why()).isEqualTo("the new voters do not hold all that the master holds");
 
         set.node(2).holds(1, 100);
+        set.node(2).awaitsDisk = true;
+        assertThat(lacking(change(set, third)).why()).isEqualTo("the new voters do not hold all that the master holds");
+
+        set.node(2).awaitsDisk = false;
 
         assertThat(votersToBe(change(set, third)).isSameAs(third)).isTrue();
         assertThat(won(change(set, third)).votersBefore()).isEqualTo(VotersBefore.ARE_DISMISSED);

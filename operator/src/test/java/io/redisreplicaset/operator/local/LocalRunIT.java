@@ -200,7 +200,7 @@ final class LocalRunIT {
                 .filteredOn(line -> line.contains("SpecRejected"))
                 .singleElement()
                 .asString()
-                .contains("spec.durability: wanted one of Async, Quorum, got \"Sometimes\"");
+                .contains("spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
         assertThat(whatASpecChanges()).isEqualTo(before);
     }
 

@@ -155,7 +155,7 @@ final class SpecFileTest {
 
         file.read();
         assertThat(refusal(file))
-                .isEqualTo(path() + ": spec.durability: wanted one of Async, Quorum, got \"Sometimes\"");
+                .isEqualTo(path() + ": spec.durability: wanted one of Async, Quorum, QuorumFsync, got \"Sometimes\"");
         assertThat(file.read()).isEqualTo(new Reading.Same());
     }
 

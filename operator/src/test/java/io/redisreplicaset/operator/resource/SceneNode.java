@@ -231,7 +231,7 @@ public final class SceneNode {
                         linkDownMillis,
                         synced,
                         upstreamError),
-                new NodeStatus.Disk(canPromise, diskError),
+                new NodeStatus.Disk(canPromise, diskError, false),
                 false,
                 100,
                 peers());

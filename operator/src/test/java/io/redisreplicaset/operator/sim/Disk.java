@@ -16,6 +16,7 @@ final class Disk {
     private Optional<NodeMeta> meta = Optional.empty();
     private Optional<NodeData.Saved> saved = Optional.empty();
     private long attachedAt;
+    private boolean logVouches;
 
     void isSlowUntil(long time) {
         slowUntil = time;
@@ -66,6 +67,16 @@ final class Disk {
 
     void save(NodeData.Saved snapshot) {
         saved = Optional.of(snapshot);
+    }
+
+    /// A log takes the place of the snapshot.
+    void log(NodeData.Saved end, boolean vouches) {
+        save(end);
+        logVouches = vouches;
+    }
+
+    boolean logVouches() {
+        return logVouches;
     }
 
     /// Its machine has to wait for it: until then no process starts on it.

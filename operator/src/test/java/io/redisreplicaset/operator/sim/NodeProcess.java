@@ -35,6 +35,7 @@ final class NodeProcess {
     private final PeerSide peers;
     private final ClientSide clients;
     private final DiskSide disk;
+    private final LogSide log;
     private boolean isAlive = true;
     private boolean isLeaving;
     private boolean hasStopped;
@@ -53,6 +54,7 @@ final class NodeProcess {
         peers = new PeerSide(sim, this);
         clients = new ClientSide(sim, this);
         disk = new DiskSide(sim, this);
+        log = new LogSide(sim, this);
     }
 
     /// Starts the program on that pod's disk.
@@ -63,7 +65,7 @@ final class NodeProcess {
                 saved.flatMap(found -> found.end().marker()),
                 saved.map(NodeData.Saved::id),
                 saved.map(found -> found.end().endOffset()).orElse(0L),
-                saved.isPresent() && sim.settings().memory() == SimSettings.Memory.LOG);
+                disk.logVouches() || (saved.isPresent() && sim.settings().memory() == SimSettings.Memory.LOG));
         String freshId = sim.mutation().idOfNewDisk(pod.idOfTheDiskBefore()).orElseGet(() -> sim.freshId('a'));
         NodeMembership.Boot boot = NodeMembership.boot(config(sim, pod), disk.meta(), freshId, loaded);
         NodeData data = NodeData.loaded(
@@ -81,6 +83,7 @@ final class NodeProcess {
                 Sim.SET_ID,
                 pod.name(),
                 settings.holdsReplies(),
+                settings.waitsForDisk(),
                 settings.closesWhenIsolated(),
                 settings.isolationMillis() * VirtualTime.MS,
                 settings.detectionMillis() * VirtualTime.MS);
@@ -130,6 +133,10 @@ final class NodeProcess {
         return disk;
     }
 
+    LogSide log() {
+        return log;
+    }
+
     /// Its own monotonic time.
     long now() {
         return sim.time().now() + clockOffsetNanos;
@@ -177,6 +184,7 @@ final class NodeProcess {
             carryOut(membership.tick(now()));
         }
         disk.endOfTurn();
+        log.endOfTurn();
         clients.endOfTurn();
         wakeInTime();
     }

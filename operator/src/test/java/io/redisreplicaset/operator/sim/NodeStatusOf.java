@@ -31,7 +31,10 @@ final class NodeStatusOf {
                         node.upstream().downMillis(),
                         node.upstream().isUp(),
                         ""),
-                new NodeStatus.Disk(node.disk().canPromise(), node.disk().trouble()),
+                new NodeStatus.Disk(
+                        node.disk().canPromise(),
+                        node.log().trouble().orElse(node.disk().trouble()),
+                        node.membership().awaitsDisk()),
                 status.shuttingDown(),
                 PRIORITY,
                 status.peers().stream().map(NodeStatusOf::peer).toList());

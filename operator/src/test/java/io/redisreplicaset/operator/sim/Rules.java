@@ -246,8 +246,14 @@ final class Rules {
     private void historyGoesForward(NodeProcess node) {
         String disk = node.membership().nodeId();
         long epoch = node.membership().marker().map(HistoryMarker::epoch).orElse(0L);
+        if (sim.settings().waitsForDisk()) {
+            // What is only in memory was not acked, and may go.
+            epoch = node.log().storedEpoch();
+        }
         long before = intactHistoryOf.getOrDefault(disk, 0L);
-        if (epoch == before || !node.membership().status(node.now()).intact()) {
+        if (epoch == before
+                || epoch < 0
+                || !node.membership().status(node.now()).intact()) {
             return;
         }
         require(

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.sim;
 
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 
 /// One seed from beginning to end: a time of faults, then peace, in which the set has to find back by itself.
 final class SimRun {
@@ -43,9 +44,13 @@ final class SimRun {
     private final long faultNanos;
 
     SimRun(long seed, Mutation mutation) {
+        this(seed, mutation, drawn -> drawn);
+    }
+
+    SimRun(long seed, Mutation mutation, UnaryOperator<SimSettings> kind) {
         this.seed = seed;
         SplittableRandom random = new SplittableRandom(seed);
-        settings = SimSettings.drawn(random.split());
+        settings = kind.apply(SimSettings.drawn(random.split()));
         mix = FaultMix.drawn(random.split());
         faultNanos = random.nextLong(10, 30) * VirtualTime.SECOND;
         sim = new Sim(settings, mutation, random.split());

@@ -138,7 +138,31 @@ record SimSettings(
     }
 
     boolean holdsReplies() {
-        return durability == Durability.QUORUM;
+        return durability.waitsForQuorum();
+    }
+
+    /// Then a [LogSide] says what outlives a process, and not `memory`.
+    boolean waitsForDisk() {
+        return durability == Durability.QUORUM_FSYNC;
+    }
+
+    /// The same set with durability QuorumFsync, and with what that needs.
+    SimSettings fsynced() {
+        return new SimSettings(
+                Math.max(3, replicas),
+                Durability.QUORUM_FSYNC,
+                writeQuorum,
+                topology,
+                true,
+                Memory.SNAPSHOTS,
+                coordinators,
+                detectionMillis,
+                isolationMillis,
+                linkTimeoutMillis,
+                quorumMillis,
+                shutdownMillis,
+                backlogBytes,
+                leadsClients);
     }
 
     /// The default of the resource: with fewer than three there is no majority to be cut off from.

@@ -177,6 +177,11 @@ final class UpstreamSide {
         }
     }
 
+    /// More may be acked than before.
+    void ackSoon() {
+        hasNews = true;
+    }
+
     void endOfTurn() {
         Connection open = connection;
         if (hasNews && state == State.UP) {

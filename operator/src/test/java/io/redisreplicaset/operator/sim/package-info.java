@@ -23,6 +23,8 @@
 /// What is made up and not real: the bytes on the wire, the data (numbers instead of keys), the shell around the
 /// node's machine ([NodeProcess] does what the engine's `SetMember` does, [DiskSide] what its `MetaWriter` does) and
 /// around the coordinator's.
+///
+/// With durability QuorumFsync a `LogSide` stands for the append-only file.
 @NullMarked
 package io.redisreplicaset.operator.sim;
 

@@ -45,6 +45,7 @@ public final class NodeSketch {
     public boolean shuttingDown;
     public int priority = 100;
     public boolean canPromise = true;
+    public boolean awaitsDisk;
     public String diskError = "";
     public List<PeerReport> peers = new ArrayList<>();
 
@@ -196,7 +197,7 @@ public final class NodeSketch {
                         100),
                 new NodeStatus.Writes(role == NodeRole.MASTER, paused, committedEpoch),
                 new NodeStatus.Link(upstream, linkStatus, linkDownMillis, synced, upstreamError),
-                new NodeStatus.Disk(canPromise, diskError),
+                new NodeStatus.Disk(canPromise, diskError, awaitsDisk),
                 shuttingDown,
                 priority,
                 peers);

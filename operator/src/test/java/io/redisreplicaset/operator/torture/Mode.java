@@ -4,6 +4,8 @@ package io.redisreplicaset.operator.torture;
 enum Mode {
     /// Nothing that was answered may be lost.
     QUORUM("Quorum"),
+    /// The same however many are killed at once, and the set asks nobody.
+    FSYNC("QuorumFsync"),
     /// Losses have bounds: [LossBound].
     ASYNC("Async");
 

@@ -43,7 +43,7 @@ public final class Torture implements Callable<Integer> {
     @Option(
             names = "--mode",
             paramLabel = "MODE",
-            description = "quorum or async. Default: three schedules of four are quorum, the fourth is async.")
+            description = "quorum, fsync or async. Default: three schedules of four are quorum, the fourth is async.")
     private @Nullable Mode mode;
 
     @Option(
@@ -210,7 +210,7 @@ public final class Torture implements Callable<Integer> {
                         + "     make torture ARGS='--seed %d --mode %s --events \"%s\"'",
                 failed.seed(),
                 failed.seed(),
-                failed.mode().word(),
+                failed.mode().name().toLowerCase(Locale.ROOT),
                 smallest));
     }
 

@@ -111,7 +111,7 @@ final class Trial {
                 .anyMatch(strike ->
                         strike.event().fault() == Fault.KILL && strike.nodes().size() > 1);
         boolean isWhole = await(PEACE_MILLIS, () -> {
-            wasGivenUp |= mayAsk && givesUp();
+            wasGivenUp |= mode != Mode.FSYNC && mayAsk && givesUp();
             return system.isWhole();
         });
         if (!isWhole) {

@@ -107,7 +107,7 @@ record WantedSet(
                         replicas,
                         mode.word(),
                         isChain ? "Chain" : "Star",
-                        hasVolumes ? "enabled: true, size: 1Gi" : "enabled: false",
+                        hasVolumes || mode == Mode.FSYNC ? "enabled: true, size: 1Gi" : "enabled: false",
                         DETECTION_MILLIS,
                         128 + change);
     }

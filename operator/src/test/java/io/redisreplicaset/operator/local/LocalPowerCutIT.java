@@ -1,0 +1,83 @@
+package io.redisreplicaset.operator.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// With durability QuorumFsync a set whose nodes are all killed at once comes back by itself, with every write that was
+/// answered. `-Dpowercut.rounds=50` is the long form.
+///
+/// A kill leaves the machine's cache alone: the loss of what was not fsynced is tried by `PowerCutSimTest`, and by the
+/// node's `AofCrashTest`.
+final class LocalPowerCutIT {
+    private static final int ROUNDS = Integer.getInteger("powercut.rounds", 2);
+    private static final int WRITERS = 4;
+    private static final int SOME_WRITES = 100;
+
+    /// The file is rewritten again and again, so that kills meet rewrites.
+    private static String spec(String durability) {
+        return RunningSet.spec(
+                3,
+                "durability: " + durability,
+                "persistence: {enabled: true, size: 1Gi}",
+                "config: {auto-aof-rewrite-min-size: 8kb, auto-aof-rewrite-percentage: \"5\"}");
+    }
+
+    @Test
+    void a_set_that_became_quorum_fsync_while_it_ran_loses_nothing_when_all_are_killed(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        RunningSet set = RunningSet.start(folder, spec("Quorum"));
+        List<Writer> writers = new ArrayList<>();
+        try {
+            set.awaitWhole(3);
+            writers.add(new Writer(set.port(), "first"));
+            awaitWrites(set, writers);
+            set.save(spec("QuorumFsync"));
+            set.awaitPrinted("RollingUpdateCompleted");
+            set.awaitWhole(3);
+            while (writers.size() < WRITERS) {
+                writers.add(new Writer(set.port(), "writer" + writers.size()));
+            }
+
+            for (int round = 0; round < ROUNDS; round++) {
+                awaitWrites(set, writers);
+                killAll(set);
+            }
+
+            set.awaitWhole(3);
+            for (Writer writer : writers) {
+                writer.stop();
+            }
+            for (Writer writer : writers) {
+                assertThat(writer.lost()).isEmpty();
+            }
+            assertThat(set.status().lastDataLoss()).isNull();
+            System.out.println(ROUNDS + " power cuts, " + accepted(writers) + " writes answered, none lost");
+        } finally {
+            for (Writer writer : writers) {
+                writer.stop();
+            }
+            set.stop();
+        }
+    }
+
+    private static void killAll(RunningSet set) {
+        long epoch = set.status().epoch();
+        set.nodePids().stream().flatMap(pid -> ProcessHandle.of(pid).stream()).forEach(ProcessHandle::destroyForcibly);
+        set.awaitThat("a later epoch", () -> set.status().epoch() > epoch);
+    }
+
+    private static int accepted(List<Writer> writers) {
+        return writers.stream().mapToInt(Writer::accepted).sum();
+    }
+
+    private static void awaitWrites(RunningSet set, List<Writer> writers) {
+        int before = accepted(writers);
+        set.awaitThat("writes that are accepted", () -> accepted(writers) > before + SOME_WRITES);
+    }
+}

@@ -1,0 +1,67 @@
+package io.redisreplicaset.operator.sim;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/// A process's append-only file under durability QuorumFsync. One batch is under way at a time; a process that is
+/// killed loses what the disk has not taken, as in a power cut, and may not have heard of what it has taken.
+final class LogSide {
+    /// An fsync takes at least this long, so that it is often slower than the network.
+    private static final long LEAST_NANOS = 3 * VirtualTime.MS;
+
+    private record Batch(NodeData.Saved saved, boolean vouches) {}
+
+    private final Sim sim;
+    private final NodeProcess node;
+    private Optional<Batch> stored = Optional.empty();
+    private Optional<String> trouble = Optional.empty();
+    private boolean isWriting;
+
+    LogSide(Sim sim, NodeProcess node) {
+        this.sim = sim;
+        this.node = node;
+    }
+
+    Optional<String> trouble() {
+        return trouble;
+    }
+
+    /// Of what this process has seen fsynced; -1 for nothing.
+    long storedEpoch() {
+        return stored.map(batch -> batch.saved.end().epoch()).orElse(-1L);
+    }
+
+    void endOfTurn() {
+        if (!sim.settings().waitsForDisk() || isWriting) {
+            return;
+        }
+        Batch next = new Batch(node.data().save(), node.membership().vouchesForLog());
+        if (stored.filter(next::equals).isEmpty()) {
+            isWriting = true;
+            boolean isSlow = node.pod().disk().isSlow(sim.time().now());
+            sim.time().after(LEAST_NANOS + (isSlow ? sim.slowDiskNanos() : sim.diskNanos()), () -> write(next));
+        }
+    }
+
+    private void write(Batch batch) {
+        if (!node.isAlive() || node.hasStopped()) {
+            return;
+        }
+        try {
+            node.pod().disk().requireRoom(sim.time().now());
+        } catch (IOException refused) {
+            trouble = Optional.ofNullable(refused.getMessage());
+            node.turnAfter(VirtualTime.SECOND, () -> isWriting = false);
+            return;
+        }
+        node.pod().disk().log(batch.saved, batch.vouches);
+        node.turnAfter(sim.diskNanos(), () -> {
+            isWriting = false;
+            stored = Optional.of(batch);
+            trouble = Optional.empty();
+            node.carryOut(node.membership()
+                    .stored(batch.saved.end().epoch(), batch.saved.end().endOffset()));
+            node.upstream().ackSoon();
+        });
+    }
+}

@@ -1,0 +1,59 @@
+package io.redisreplicaset.operator.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.Durability;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Durability QuorumFsync, where a killed process loses all that is not fsynced. `-Dsim.first` and `-Dsim.seeds` are
+/// those of [FailoverSimTest].
+final class PowerCutSimTest {
+    private static final long FIRST = Long.getLong("sim.first", 1);
+    private static final long SEEDS = Long.getLong("sim.seeds", 100);
+
+    private static void cutPower(Sim sim) {
+        for (NodeProcess process : List.copyOf(sim.cluster().processes())) {
+            sim.trace().add(process.name(), "POWER_CUT");
+            sim.cluster().kill(process.pod(), true);
+        }
+    }
+
+    @Test
+    void no_seed_breaks_a_rule_with_power_cuts_among_its_faults() {
+        long whole = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .filter(seed -> {
+                    SimRun run = new SimRun(seed, Mutation.NONE, SimSettings::fsynced);
+                    new SplittableRandom(seed)
+                            .longs(seed % 3, VirtualTime.SECOND, 10 * VirtualTime.SECOND)
+                            .forEach(nanos -> run.sim().time().after(nanos, () -> cutPower(run.sim())));
+                    return run.run() == SimRun.End.WHOLE;
+                })
+                .count();
+
+        System.out.println(
+                "power cuts: " + whole + " of " + SEEDS + " sets are whole, the others blocked as they must be");
+        assertThat(whole).isGreaterThanOrEqualTo(SEEDS * 3 / 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n-0", "n-1"})
+    void a_write_that_was_just_answered_outlasts_a_power_cut_and_either_of_its_two_disks(String lost) {
+        Schedule at = new Schedule(SimSettings.of(3, Durability.QUORUM_FSYNC), Mutation.NONE).begun();
+        at.cut("n-0", "n-2");
+        Probe client = at.clientOf("n-0");
+        int write = client.write();
+
+        at.atOnce(() -> client.isDone(write), () -> cutPower(at.sim()));
+        at.healAll();
+        at.loseDisk(lost);
+        at.settled();
+
+        assertThat(at.node("n-2").data().end().writes().get(write)).isTrue();
+    }
+}
