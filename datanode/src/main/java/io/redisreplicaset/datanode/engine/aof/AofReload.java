@@ -18,7 +18,7 @@ final class AofReload implements Parking.LateAnswer {
     }
 
     void turn() {
-        if (isOver) {
+        if (isOver || (replay == null && file.rewrites.isInProgress())) {
             return;
         }
         try {
@@ -45,11 +45,14 @@ final class AofReload implements Parking.LateAnswer {
     }
 
     private AofReplay begin() throws IOException {
-        file.rewrites.cancel("the file is loaded");
         if (!file.writer.flush()) {
             throw new IOException("the disk does not take the last changes");
         }
         return new AofReplay(file, AofReplay.survey(file));
+    }
+
+    long wantsTurnWithinNanos(long nowNanos) {
+        return replay == null ? Long.MAX_VALUE : replay.wantsTurnWithinNanos(nowNanos);
     }
 
     void cancel() {

@@ -79,9 +79,9 @@ final class AofRewrites {
         this.writer = writer;
     }
 
-    /// Whether a rewrite runs, or begins at the end of this turn.
+    /// Whether a rewrite runs, or begins in a moment.
     boolean isInProgress() {
-        return running != null || (isAsked && mayBegin());
+        return running != null || (isAsked && !walks.isTaken() && !core.isLoading());
     }
 
     void ask() {

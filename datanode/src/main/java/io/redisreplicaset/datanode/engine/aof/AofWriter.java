@@ -385,9 +385,8 @@ final class AofWriter {
             core.log()
                     .warning(
                             trouble.isEmpty()
-                                    ? "Writes are refused no more for the append-only file"
-                                    : "The append-only file can't be written, so writes are refused; this is tried again: "
-                                            + trouble);
+                                    ? "The append-only file stops writes no more"
+                                    : "Writes are refused until the append-only file takes them:  " + trouble);
         }
     }
 }

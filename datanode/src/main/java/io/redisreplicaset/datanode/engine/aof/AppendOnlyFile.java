@@ -221,7 +221,10 @@ public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, Info
     @Override
     public long wantsTurnWithinNanos(long nowNanos) {
         long nanos = Math.min(jobs.wantsTurnWithinNanos(nowNanos), writer.untilNextBatchNanos(nowNanos));
-        return rewrites.wantsTurn() || reload != null ? 0 : nanos;
+        if (reload != null) {
+            nanos = Math.min(nanos, reload.wantsTurnWithinNanos(nowNanos));
+        }
+        return rewrites.wantsTurn() ? 0 : nanos;
     }
 
     @Override

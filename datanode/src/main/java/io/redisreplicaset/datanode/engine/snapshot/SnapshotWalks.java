@@ -36,6 +36,11 @@ public final class SnapshotWalks implements EnginePart {
         /// @return whether it takes part; it hears how that ends
         boolean joins(SharedSnapshotFile file);
 
+        /// Whether nobody has asked for the snapshot in which it takes part.
+        default boolean isUnasked() {
+            return false;
+        }
+
         /// All of it is written. Whether it was also kept, the file tells.
         void written(SharedSnapshotFile file);
 
@@ -154,6 +159,12 @@ public final class SnapshotWalks implements EnginePart {
         Running begun = walk(writer, target, null, new ArrayList<>());
         begun.soleUser = user;
         start(begun);
+    }
+
+    /// Whether a walk goes on that somebody has asked for: the short one behind FLUSHALL is none.
+    public boolean isTaken() {
+        return running != null
+                && (running.soleUser != null || !running.users.stream().allMatch(User::isUnasked));
     }
 
     /// Whether the walk that goes on writes a snapshot to be saved or sent.

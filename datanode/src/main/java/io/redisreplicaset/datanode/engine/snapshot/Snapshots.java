@@ -132,6 +132,11 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     }
 
     @Override
+    public boolean isUnasked() {
+        return saving != null && saving.isBehindFlush;
+    }
+
+    @Override
     public void written(SharedSnapshotFile file) {
         IOException refusal = file.refusal();
         if (refusal != null) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.MemoryShares;
 import io.redisreplicaset.datanode.engine.snapshot.RandomWrites;
+import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,6 +154,19 @@ final class AppendOnlyFileTest {
         assertThat(folder.resolve("appendonlydir").toFile().list())
                 .containsExactlyInAnyOrder(
                         "appendonly.aof.manifest", "appendonly.aof.2.base.rdb", "appendonly.aof.3.incr.aof");
+    }
+
+    @Test
+    void a_rewrite_that_waits_only_for_the_save_behind_flushall_has_started() {
+        AofNode aof = AofNode.alone(folder);
+        Snapshots snapshots = new Snapshots(aof.node.core, aof.file.ports.walks(), aof.file.ports.loads(), aof);
+        snapshots.allRemoved();
+        snapshots.endOfTurn(0);
+
+        assertThat(aof.ask("BGREWRITEAOF")).endsWith("started");
+        snapshots.saveInBackground(false, false);
+        assertThat(aof.ask("BGREWRITEAOF")).endsWith("scheduled");
+        assertThat(aof.part("3.base.rdb")).exists();
     }
 
     @Test
