@@ -52,6 +52,7 @@ final class InertDirectives {
         text("ignore-warnings", "");
         choice("sanitize-dump-payload", "no", "no", "yes", "clients");
         whole("socket-mark-id", 0, 0, 0);
+        yesNo("rdb-del-sync-files", false);
     }
 
     /// Whoever says yes to these has what he wants: tables grow and shrink by and by, holes between the data are
