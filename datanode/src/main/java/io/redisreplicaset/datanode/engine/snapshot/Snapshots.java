@@ -132,6 +132,11 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     }
 
     @Override
+    public boolean isUnasked() {
+        return saving != null && saving.isBehindFlush;
+    }
+
+    @Override
     public void written(SharedSnapshotFile file) {
         IOException refusal = file.refusal();
         if (refusal != null) {
@@ -221,7 +226,9 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
 
     @Override
     public String trouble() {
-        return status.trouble();
+        return core.journal().trouble().isEmpty()
+                ? status.trouble()
+                : core.journal().trouble();
     }
 
     /// Whether the data is worth a save at the end of the process.
