@@ -21,6 +21,11 @@ public interface ReplicationControl {
     /// Becomes a master: REPLICAOF NO ONE.
     void promote();
 
+    /// FAILOVER: begins to change places with a replica, or gives that up.
+    void failover(Invocation invocation);
+
+    boolean isFailingOver();
+
     /// PSYNC and SYNC: the connection becomes a replica's, or hears why not.
     void sync(Invocation invocation);
 

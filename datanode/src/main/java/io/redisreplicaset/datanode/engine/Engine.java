@@ -408,9 +408,9 @@ public final class Engine implements NodeControl {
         return parked.endWait(client, isError);
     }
 
-    /// Holds writes back until the process ends, or the end is taken back.
-    public void holdWritesForShutdown(boolean wanted) {
-        pause.holdWrites(wanted);
+    /// Holds writes back, or ends the hold of this reason.
+    public void holdWrites(WriteHold why, boolean wanted) {
+        pause.holdWrites(why, wanted);
     }
 
     @Override

@@ -2,15 +2,16 @@ package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.EffectiveFlags;
+import java.util.EnumSet;
+import java.util.Set;
 
-/// CLIENT PAUSE, and the end of the process: requests that wait for a moment.
+/// CLIENT PAUSE, FAILOVER, and the end of the process: requests that wait for a moment.
 final class PauseGate {
     private long endMillis;
     private boolean onlyWrites;
     private boolean isSet;
 
-    /// The process is about to end; a CLIENT PAUSE has an end of its own.
-    private boolean holdsWrites;
+    private final Set<WriteHold> holds = EnumSet.noneOf(WriteHold.class);
 
     /// The longer end wins, and holding everything wins over holding writes.
     void pause(long untilMillis, boolean writesAlone, long nowMillis) {
@@ -24,12 +25,16 @@ final class PauseGate {
         isSet = false;
     }
 
-    void holdWrites(boolean wanted) {
-        holdsWrites = wanted;
+    void holdWrites(WriteHold why, boolean wanted) {
+        if (wanted) {
+            holds.add(why);
+        } else {
+            holds.remove(why);
+        }
     }
 
     boolean isPaused(long nowMillis) {
-        return holdsWrites || isPausedByClient(nowMillis);
+        return !holds.isEmpty() || isPausedByClient(nowMillis);
     }
 
     /// CLIENT PAUSE is in force.

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.replication.ReplicationHistory;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Which history this node's data belongs to, and the stream of it: one thing to both sides of replication, so that
 /// a node can change sides and both it and others go on from where they are.
@@ -18,6 +19,7 @@ public final class ReplicationLineage {
     private final ReplicationStream stream;
     private final Propagation propagation;
     private ReplicationHistory history;
+    private @Nullable ReplicationId lastDrawn;
 
     /// Whether an upstream may know this history: only then is it worth asking one to go on with it.
     private boolean isShared;
@@ -36,7 +38,14 @@ public final class ReplicationLineage {
     }
 
     private ReplicationId freshId() {
-        return new ReplicationId(core.newId());
+        ReplicationId drawn = new ReplicationId(core.newId());
+        lastDrawn = drawn;
+        return drawn;
+    }
+
+    /// Whether this process drew the present id: no other server can be the master of that history.
+    public boolean isOwn() {
+        return history.id().equals(lastDrawn);
     }
 
     public ReplicationHistory history() {

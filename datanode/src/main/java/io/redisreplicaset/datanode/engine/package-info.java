@@ -33,7 +33,7 @@
 /// | [LookAhead] | fetches the keys of pipelined requests before they run |
 /// | [Admission], [Circumstances], [DataGate] | whether a command may run, as this node is now |
 /// | [ConnectionLimit] | `maxclients`, and the places that are kept for the set |
-/// | [PauseGate], `ParkedClients` | which requests wait, and what becomes of those that do |
+/// | [PauseGate], [WriteHold], `ParkedClients` | which requests wait, and what becomes of those that do |
 /// | `BlockedClients` | requests that wait for keys |
 /// | `FreedClients` | clients that have waited, and have sent more meanwhile |
 /// | `IdleClients` | `timeout`: clients that have asked for nothing for long |

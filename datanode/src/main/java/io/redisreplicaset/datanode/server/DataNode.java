@@ -35,6 +35,7 @@ import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.InfoSource;
 import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.WriteHold;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.shutdown.Shutdown;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParties;
@@ -206,7 +207,7 @@ final class DataNode {
 
     private ShutdownParties parties() {
         return new ShutdownParties(
-                wanted -> engine().holdWritesForShutdown(wanted),
+                wanted -> engine().holdWrites(WriteHold.SHUTDOWN, wanted),
                 replication,
                 membership.<ShutdownParties.Member>map(Membership::member).orElse(ShutdownParties.Member.NONE),
                 membership.<ShutdownParties.Passages>map(Membership::masterPort).orElse(ShutdownParties.Passages.NONE));

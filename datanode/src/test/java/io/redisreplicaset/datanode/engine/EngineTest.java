@@ -126,12 +126,12 @@ final class EngineTest {
 
     @Test
     void the_end_of_the_process_holds_writes_until_it_is_taken_back() {
-        node.engine.holdWritesForShutdown(true);
+        node.engine.holdWrites(WriteHold.SHUTDOWN, true);
         assertThat(client.send("SET a 1")).isEmpty();
         node.pass(100_000);
         assertThat(client.received()).isEmpty();
 
-        node.engine.holdWritesForShutdown(false);
+        node.engine.holdWrites(WriteHold.SHUTDOWN, false);
         node.turn();
 
         assertThat(client.received()).isEqualTo("+OK");

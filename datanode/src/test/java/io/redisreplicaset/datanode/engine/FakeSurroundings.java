@@ -172,6 +172,17 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public void failover(Invocation invocation) {
+            asked.add("failover");
+            invocation.reply().ok();
+        }
+
+        @Override
+        public boolean isFailingOver() {
+            return false;
+        }
+
+        @Override
         public void sync(Invocation invocation) {
             asked.add("sync");
             invocation.client().kind(Client.Kind.REPLICA);

@@ -102,7 +102,7 @@ final class PauseGateTest {
 
     @Test
     void holds_writes_for_the_end_of_the_process_whatever_clients_pause_and_unpause() {
-        gate.holdWrites(true);
+        gate.holdWrites(WriteHold.SHUTDOWN, true);
         gate.pause(100, false, 0);
         gate.end();
 
@@ -110,7 +110,17 @@ final class PauseGateTest {
         assertThat(holds(GET, 1)).isFalse();
         assertThat(gate.isPaused(1)).isTrue();
 
-        gate.holdWrites(false);
+        gate.holdWrites(WriteHold.SHUTDOWN, false);
         assertThat(holds(SET, 1)).isFalse();
+    }
+
+    @Test
+    void the_end_of_one_hold_leaves_the_other() {
+        gate.holdWrites(WriteHold.SHUTDOWN, true);
+        gate.holdWrites(WriteHold.FAILOVER, true);
+
+        gate.holdWrites(WriteHold.SHUTDOWN, false);
+
+        assertThat(holds(SET, 1)).isTrue();
     }
 }

@@ -20,7 +20,7 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 
-/// REPLICAOF, PSYNC, REPLCONF, ROLE, WAIT, and REPLICASET for nodes of a set.
+/// REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT, and REPLICASET for nodes of a set.
 public final class ReplicationCommands {
     /// Longer than any process lives, and still a number of nanoseconds.
     private static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;
@@ -34,6 +34,9 @@ public final class ReplicationCommands {
         table.add(replication("slaveof", 3, "1.0.0", "The old name of REPLICAOF.")
                 .flags(CHANGES_ROLE, ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
                 .runs(ReplicationCommands::replicaOf));
+        table.add(replication("failover", -1, "6.2.0", "Changes places with a replica.")
+                .flags(ADMIN, NOSCRIPT, STALE)
+                .runs(in -> in.node().replication().failover(in)));
         table.add(replication("psync", -3, "2.8.0", "Between servers: resumes or begins replication.")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
@@ -64,6 +67,9 @@ public final class ReplicationCommands {
             throw new ErrorReply(
                     "ERR This node belongs to a set: its coordinator chooses the master with REPLICASET PROMOTE"
                             + " and REPLICASET FOLLOW");
+        }
+        if (in.node().replication().isFailingOver()) {
+            throw new ErrorReply("ERR REPLICAOF not allowed while failing over.");
         }
         if (in.client().isReplica()) {
             throw new ErrorReply("ERR Command is not valid when client is a replica.");

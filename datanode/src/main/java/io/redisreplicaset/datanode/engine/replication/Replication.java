@@ -86,7 +86,8 @@ public final class Replication
             SnapshotDisk disk) {}
 
     /// What could not be there when this was made.
-    private record Connected(UpstreamFollower follower, ReplicationInfo info, SetReplication ofTheSet) {}
+    private record Connected(
+            UpstreamFollower follower, ReplicationInfo info, SetReplication ofTheSet, Failover failover) {}
 
     public Replication(EngineCore core, Ports ports) {
         this.core = core;
@@ -106,10 +107,12 @@ public final class Replication
                 new UpstreamLoads(core, lineage, this::letGoOfReaders, ports.membership(), ports.loads(), ports.disk());
         UpstreamFollower follower = new UpstreamFollower(
                 core, itsEngine, lineage, ports.membership(), ports.connector(), loads, roster::dropAll);
+        Failover failover = new Failover(core, itsEngine, this, lineage, roster, follower);
         connected = new Connected(
                 follower,
-                new ReplicationInfo(core, lineage, roster, follower, this::writesHistory),
-                new SetReplication(core, lineage, roster, follower, this::becomeReplica));
+                new ReplicationInfo(core, lineage, roster, follower, failover, this::writesHistory),
+                new SetReplication(core, lineage, roster, follower, this::becomeReplica),
+                failover);
     }
 
     public LinkReport link() {
@@ -240,7 +243,10 @@ public final class Replication
     @Override
     public void sync(Invocation in) {
         if (in.count() == FAILOVER_ARGUMENTS && in.is(3, "failover")) {
-            takeOver(in);
+            connected().failover().takeOver(in);
+        }
+        if (isFailingOver()) {
+            throw new ErrorReply("NOMASTERLINK Can't SYNC while failing over");
         }
         if (isReplica() && !follower().link().isConnected()) {
             throw new ErrorReply("NOMASTERLINK Can't SYNC while not connected with my master");
@@ -248,18 +254,14 @@ public final class Replication
         requests.sync(in);
     }
 
-    /// The upstream hands its mastership over: FAILOVER, as the peers have it.
-    private void takeOver(Invocation in) {
-        if (ports.membership().isMember()) {
-            throw new ErrorReply("ERR This node belongs to a set: its coordinator chooses the master");
-        }
-        if (!isReplica()) {
-            throw new ErrorReply("ERR PSYNC FAILOVER can't be sent to a master.");
-        }
-        if (!in.text(1).equalsIgnoreCase(lineage.history().id().hex())) {
-            throw new ErrorReply("ERR PSYNC FAILOVER replid must match my replid.");
-        }
-        promote();
+    @Override
+    public void failover(Invocation in) {
+        connected().failover().run(in);
+    }
+
+    @Override
+    public boolean isFailingOver() {
+        return connected().failover().isUnderWay();
     }
 
     @Override
@@ -323,7 +325,8 @@ public final class Replication
 
     @Override
     public void requestAcks() {
-        acksAreWanted = true;
+        // The question is a part of the history, which stands still for a failover. Replicas ack each second anyway.
+        acksAreWanted |= !isFailingOver();
     }
 
     @Override
@@ -409,7 +412,7 @@ public final class Replication
             return;
         }
         lastPingNanos = nowNanos;
-        if (writesHistory() && core.stream().isKept() && !roster.attached().isEmpty()) {
+        if (writesHistory() && core.stream().isKept() && !roster.attached().isEmpty() && !isFailingOver()) {
             core.stream().append(PING, 0, PING.length);
         }
     }
@@ -424,6 +427,7 @@ public final class Replication
                 && core.stream().isKept()
                 && roster.attached().isEmpty()
                 && snapshots.areNone()
+                && !isFailingOver()
                 && nowNanos - roster.nobodySinceNanos() > ttlNanos;
         if (isUnused) {
             lineage.forget();
@@ -435,6 +439,7 @@ public final class Replication
 
     @Override
     public void endOfTurn(long nowNanos) {
+        connected().failover().endOfTurn(nowNanos);
         follower().endOfTurn(nowNanos);
         snapshots.serve(nowNanos);
         if (acksAreWanted) {
@@ -448,7 +453,9 @@ public final class Replication
 
     @Override
     public long wantsTurnWithinNanos(long nowNanos) {
-        return follower().wantsTurnWithinNanos(nowNanos);
+        return Math.min(
+                follower().wantsTurnWithinNanos(nowNanos),
+                connected().failover().wantsTurnWithinNanos(nowNanos));
     }
 
     @Override

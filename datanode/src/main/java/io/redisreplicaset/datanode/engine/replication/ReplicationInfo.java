@@ -27,6 +27,7 @@ final class ReplicationInfo {
     private final ReplicationLineage lineage;
     private final ReplicaRoster roster;
     private final UpstreamFollower follower;
+    private final Failover failover;
     private final BooleanSupplier isMaster;
 
     /// @param isMaster false for a member of a set that is not its master, even where it follows nobody: a client
@@ -36,11 +37,13 @@ final class ReplicationInfo {
             ReplicationLineage lineage,
             ReplicaRoster roster,
             UpstreamFollower follower,
+            Failover failover,
             BooleanSupplier isMaster) {
         this.core = core;
         this.lineage = lineage;
         this.roster = roster;
         this.follower = follower;
+        this.failover = failover;
         this.isMaster = isMaster;
     }
 
@@ -113,7 +116,7 @@ final class ReplicationInfo {
     private void history(InfoReport.Lines lines) {
         ReplicationHistory history = lineage.history();
         Optional<BacklogRange> kept = lineage.stream().range();
-        lines.add("master_failover_state", "no-failover")
+        lines.add("master_failover_state", failover.stateWord())
                 .add("master_replid", history.id().hex())
                 .add("master_replid2", lineage.secondId())
                 .add("master_repl_offset", lineage.offset())

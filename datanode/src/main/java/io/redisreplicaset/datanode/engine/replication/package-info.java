@@ -5,6 +5,7 @@
 /// | [Replication] | the commands of replication, and the work of each turn |
 /// | [MemberReplication] | what a set's membership has replication do |
 /// | [SetReplication] | does that, in place of `REPLICAOF` |
+/// | [Failover] | FAILOVER: a master of no set changes places with a replica |
 /// | [ReplicationInfo] | INFO replication, and ROLE |
 @NullMarked
 package io.redisreplicaset.datanode.engine.replication;

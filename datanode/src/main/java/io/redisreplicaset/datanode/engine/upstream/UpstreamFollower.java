@@ -3,14 +3,11 @@ package io.redisreplicaset.datanode.engine.upstream;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection.StopReason;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
-import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.ReplicationId;
-import io.redisreplicaset.datanode.replication.replica.Introduction;
 import io.redisreplicaset.datanode.replication.replica.LineReader;
 import io.redisreplicaset.datanode.replication.replica.LinkAction;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
@@ -20,7 +17,6 @@ import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +38,7 @@ public final class UpstreamFollower {
     private final UpstreamInbox inbox = new UpstreamInbox();
     private final Deque<LinkEvent> events = new ArrayDeque<>();
     private boolean isSettling;
+    private boolean handsOver;
 
     private @Nullable UpstreamConnection connection;
     private @Nullable UpstreamStream stream;
@@ -77,6 +74,11 @@ public final class UpstreamFollower {
 
     public void follow(String host, int port) {
         feed(new LinkEvent.Follow(host, port));
+    }
+
+    /// Whether the upstream is asked to take over as master when the next connection opens.
+    public void handsOver(boolean wanted) {
+        handsOver = wanted;
     }
 
     public void unfollow() {
@@ -267,7 +269,7 @@ public final class UpstreamFollower {
         public void opened() {
             UpstreamConnection open = mine;
             if (open != null && isPresent()) {
-                feed(new LinkEvent.Opened(introduction(open), lineage.request()));
+                feed(new LinkEvent.Opened(voice.introduction(open), lineage.request(), asker()));
             }
         }
 
@@ -395,18 +397,12 @@ public final class UpstreamFollower {
         feed(new LinkEvent.Unapplied(obstacle.what()));
     }
 
-    private Introduction introduction(UpstreamConnection upstream) {
-        Optional<ReplicaHello> hello = membership.hello();
-        Settings settings = core.settings();
-        long announcedPort = settings.whole(Directives.REPLICA_ANNOUNCE_PORT);
-        return new Introduction(
-                settings.get(Directives.MASTER_USER),
-                settings.get(Directives.MASTER_AUTH),
-                (int) (announcedPort == 0 ? settings.whole(Directives.PORT) : announcedPort),
-                settings.get(Directives.REPLICA_ANNOUNCE_IP),
-                membership.password().map(password -> password.call(upstream.remoteAddress())),
-                hello.isPresent() && hello.get().historyEpoch() > 0,
-                hello.map(ReplicaHello::toArguments).orElse(List.of()));
+    /// In a set the coordinator says who follows whom, and the epochs tell whether that may be.
+    private LinkEvent.Asker asker() {
+        if (handsOver) {
+            return LinkEvent.Asker.RESIGNING_MASTER;
+        }
+        return lineage.isOwn() && !membership.isMember() ? LinkEvent.Asker.FORMER_MASTER : LinkEvent.Asker.REPLICA;
     }
 
     // ------------------------------------------------------------------ acks

@@ -1,14 +1,19 @@
 package io.redisreplicaset.datanode.engine.upstream;
 
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide.Ack;
+import io.redisreplicaset.datanode.replication.replica.Introduction;
 import io.redisreplicaset.datanode.replication.replica.LinkCommand;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What a replica says to its upstream, as bytes.
@@ -28,6 +33,20 @@ final class UpstreamVoice {
     UpstreamVoice(EngineCore core, SetMembership membership) {
         this.core = core;
         this.membership = membership;
+    }
+
+    Introduction introduction(UpstreamConnection upstream) {
+        Optional<ReplicaHello> hello = membership.hello();
+        Settings settings = core.settings();
+        long announcedPort = settings.whole(Directives.REPLICA_ANNOUNCE_PORT);
+        return new Introduction(
+                settings.get(Directives.MASTER_USER),
+                settings.get(Directives.MASTER_AUTH),
+                (int) (announcedPort == 0 ? settings.whole(Directives.PORT) : announcedPort),
+                settings.get(Directives.REPLICA_ANNOUNCE_IP),
+                membership.password().map(password -> password.call(upstream.remoteAddress())),
+                hello.isPresent() && hello.get().historyEpoch() > 0,
+                hello.map(ReplicaHello::toArguments).orElse(List.of()));
     }
 
     void send(@Nullable UpstreamConnection to, List<LinkCommand> commands) {

@@ -21,6 +21,7 @@
 /// | [ReplicaSession] | one replica, as its upstream sees it |
 /// | [SnapshotSharing] | when a snapshot begins, and for whom |
 /// | [AckLedger] | who has what: WAIT and `min-replicas-to-write` |
+/// | [FailoverOrder] | FAILOVER: which replica takes over, and when |
 /// | [OutputLimitWatch] | how far a replica may fall behind |
 @NullMarked
 package io.redisreplicaset.datanode.replication.master;

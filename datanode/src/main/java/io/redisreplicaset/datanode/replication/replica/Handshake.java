@@ -20,9 +20,13 @@ final class Handshake {
         record Failed(String why) implements Step {}
     }
 
+    private static final Step CYCLE =
+            new Step.Failed("MASTER replicates from this node, directly or by way of others: a cycle is not followed");
+
     private final LinkActions actions;
     private Introduction introduction = new Introduction("", "", 0, "", Optional.empty(), false, List.of());
     private PsyncRequest wanted = new PsyncRequest.Everything();
+    private LinkEvent.Asker asker = LinkEvent.Asker.REPLICA;
     private boolean isLoggedIn;
     private boolean upstreamIsMember;
     private boolean isOldProtocol;
@@ -54,6 +58,7 @@ final class Handshake {
     LinkState begin(LinkEvent.Opened opened) {
         introduction = opened.introduction();
         wanted = opened.wanted();
+        asker = opened.asker();
         isLoggedIn = false;
         Optional<LoginCall> login = introduction.login();
         if (login.isEmpty()) {
@@ -166,7 +171,9 @@ final class Handshake {
         LinkCommand request = switch (wanted) {
             case PsyncRequest.Continue(ReplicationId id, long from) -> {
                 actions.log("Asking MASTER to go on with history " + id + " from offset " + from);
-                yield LinkCommand.of("PSYNC", id.hex(), Long.toString(from));
+                yield asker == LinkEvent.Asker.RESIGNING_MASTER
+                        ? LinkCommand.of("PSYNC", id.hex(), Long.toString(from), "FAILOVER")
+                        : LinkCommand.of("PSYNC", id.hex(), Long.toString(from));
             }
             case PsyncRequest.Everything() -> {
                 actions.log("Asking MASTER for a full sync: there is no history here to go on from");
@@ -179,6 +186,9 @@ final class Handshake {
 
     private Step verdict(String text) {
         return switch (PsyncReply.parse(text)) {
+            case PsyncReply.FullResync(ReplicationId id, long _) when isOwn(id) -> CYCLE;
+            case PsyncReply.Continue(Optional<ReplicationId> id)
+            when id.filter(this::isOwn).isPresent() -> CYCLE;
             case PsyncReply.FullResync(ReplicationId id, long offset) -> {
                 promisedId = Optional.of(id);
                 promisedOffset = offset;
@@ -194,9 +204,16 @@ final class Handshake {
         };
     }
 
+    private boolean isOwn(ReplicationId id) {
+        return asker != LinkEvent.Asker.REPLICA
+                && wanted instanceof PsyncRequest.Continue(ReplicationId asked, long _)
+                && asked.equals(id);
+    }
+
     private Step fallBack(String text) {
-        if (introduction.login().isPresent()) {
+        if (introduction.login().isPresent() || asker == LinkEvent.Asker.RESIGNING_MASTER) {
             // A member has promises to keep about its data, and can't give them up to a protocol without history.
+            // Nor can SYNC ask anybody to take over.
             return new Step.Failed("MASTER refused to sync: " + text);
         }
         actions.warn("MASTER answered PSYNC with '" + text + "', falling back to SYNC");

@@ -13,7 +13,20 @@ public sealed interface LinkEvent {
     /// The connection is open.
     ///
     /// @param wanted what will be asked for, from what this node holds now
-    record Opened(Introduction introduction, PsyncRequest wanted) implements LinkEvent {}
+    record Opened(Introduction introduction, PsyncRequest wanted, Asker asker) implements LinkEvent {
+        public Opened(Introduction introduction, PsyncRequest wanted) {
+            this(introduction, wanted, Asker.REPLICA);
+        }
+    }
+
+    /// What this node is to the history that it asks for.
+    enum Asker {
+        REPLICA,
+        /// It wrote that history. An upstream that still has the same id gets its data from this node.
+        FORMER_MASTER,
+        /// It wrote that history, and the upstream is to take over: FAILOVER.
+        RESIGNING_MASTER
+    }
 
     /// The connection could not be opened.
     record NotOpened(String why) implements LinkEvent {}

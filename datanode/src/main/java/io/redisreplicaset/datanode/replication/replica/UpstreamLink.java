@@ -20,7 +20,15 @@ public final class UpstreamLink {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
     private static final long NEVER = Long.MIN_VALUE;
 
+    /// What the upstream has last said to a request for its data. A connection that is lost is no answer.
+    public enum Answer {
+        NONE_YET,
+        ACCEPTED,
+        REFUSED
+    }
+
     private LinkState state = LinkState.NONE;
+    private Answer answer = Answer.NONE_YET;
     private String host = "";
     private int port;
     private @Nullable LinkEvent lostWhileLoading;
@@ -38,6 +46,11 @@ public final class UpstreamLink {
 
     public LinkState state() {
         return state;
+    }
+
+    /// Counts from the order to follow this upstream.
+    public Answer answer() {
+        return answer;
     }
 
     /// Whom it follows; empty for nobody.
@@ -129,6 +142,7 @@ public final class UpstreamLink {
         leave();
         host = newHost;
         port = newPort;
+        answer = Answer.NONE_YET;
         upUntilNanos = NEVER;
         followedSinceNanos = nowNanos;
         retryDelayNanos = FIRST_RETRY_NANOS;
@@ -193,9 +207,13 @@ public final class UpstreamLink {
 
     private void take(Handshake.Step step, long nowNanos) {
         switch (step) {
-            case Handshake.Step.Failed(String why) -> giveUp(why, nowNanos);
+            case Handshake.Step.Failed(String why) -> {
+                answer = state.isHandshake() ? Answer.REFUSED : answer;
+                giveUp(why, nowNanos);
+            }
             case Handshake.Step.To(LinkState next) -> {
                 state = next;
+                answer = next.isHandshake() ? answer : Answer.ACCEPTED;
                 if (next == LinkState.CONNECTED) {
                     isUp(nowNanos);
                 } else if (next == LinkState.RECEIVING_SNAPSHOT) {

@@ -1,0 +1,242 @@
+package io.redisreplicaset.datanode.engine.replication;
+
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.WriteHold;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaRoster;
+import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.replication.master.FailoverOrder;
+import io.redisreplicaset.datanode.replication.master.ReplicaSession;
+import java.util.List;
+import java.util.Optional;
+
+/// FAILOVER: a master of no set changes places with one of its replicas, and no write is lost.
+///
+/// ```
+///   NONE --FAILOVER--> WAITING --a replica has everything, or FORCE--> HANDING_OVER --accepted--> NONE: a replica
+///                         |                                                 |
+///                         '--timeout, ABORT--> NONE: master <--refused, ABORT
+/// ```
+/// Writes are held back in both stages. This node becomes a replica first, and then asks the target to take over with
+/// `PSYNC <id> <offset> FAILOVER`. A target that can't be reached is tried until somebody says ABORT.
+final class Failover {
+    private static final long NANOS_A_MILLI = 1_000_000;
+    private static final String OF_A_SET =
+            "ERR This node belongs to a set: for another master, give the RedisReplicaSet the annotation"
+                    + " redisreplicaset.io/switchover-to=<node>";
+
+    private sealed interface Stage {
+        record None() implements Stage {}
+
+        record Waiting(FailoverOrder order, long sinceNanos) implements Stage {}
+
+        record HandingOver(FailoverOrder.Address to) implements Stage {}
+    }
+
+    private final EngineCore core;
+    private final Engine engine;
+    private final ReplicationControl replication;
+    private final ReplicationLineage lineage;
+    private final ReplicaRoster roster;
+    private final UpstreamFollower follower;
+    private Stage stage = new Stage.None();
+
+    Failover(
+            EngineCore core,
+            Engine engine,
+            ReplicationControl replication,
+            ReplicationLineage lineage,
+            ReplicaRoster roster,
+            UpstreamFollower follower) {
+        this.core = core;
+        this.engine = engine;
+        this.replication = replication;
+        this.lineage = lineage;
+        this.roster = roster;
+        this.follower = follower;
+    }
+
+    boolean isUnderWay() {
+        return !(stage instanceof Stage.None);
+    }
+
+    /// `master_failover_state` of INFO.
+    String stateWord() {
+        return switch (stage) {
+            case Stage.None _ -> "no-failover";
+            case Stage.Waiting _ -> "waiting-for-sync";
+            case Stage.HandingOver _ -> "failover-in-progress";
+        };
+    }
+
+    // ------------------------------------------------------------------ the command
+
+    /// Replies at once; INFO and ROLE tell what has come of the order.
+    void run(Invocation in) {
+        if (in.node().membership().isMember()) {
+            throw new ErrorReply(OF_A_SET);
+        }
+        if (in.count() != 2 || !in.is(1, "abort")) {
+            begin(orderIn(in));
+        } else if (isUnderWay()) {
+            abort("a client has asked for that");
+        } else {
+            throw new ErrorReply("ERR No failover in progress.");
+        }
+        in.reply().ok();
+    }
+
+    /// The errors come in Redis's order.
+    private FailoverOrder orderIn(Invocation in) {
+        Optional<FailoverOrder.Address> target = Optional.empty();
+        long timeoutNanos = FailoverOrder.NO_TIMEOUT;
+        boolean isForced = false;
+        for (int i = 1; i < in.count(); i++) {
+            if (in.is(i, "timeout") && i + 1 < in.count() && timeoutNanos == FailoverOrder.NO_TIMEOUT) {
+                timeoutNanos = timeoutNanos(in.whole(++i));
+            } else if (in.is(i, "to") && i + 2 < in.count() && target.isEmpty()) {
+                int port = Math.clamp(in.whole(i + 2), 0, Integer.MAX_VALUE);
+                target = Optional.of(new FailoverOrder.Address(in.text(i + 1), port));
+                i += 2;
+            } else if (in.is(i, "force") && !isForced) {
+                isForced = true;
+            } else {
+                throw ErrorReply.syntax();
+            }
+        }
+        requireMasterWithReplicas();
+        if (isForced && (target.isEmpty() || timeoutNanos == FailoverOrder.NO_TIMEOUT)) {
+            throw new ErrorReply("ERR FAILOVER with force option requires both a timeout and target HOST and IP.");
+        }
+        return new FailoverOrder(target, timeoutNanos, isForced);
+    }
+
+    private static long timeoutNanos(long millis) {
+        if (millis <= 0) {
+            throw new ErrorReply("ERR FAILOVER timeout must be greater than 0");
+        }
+        return Math.min(millis, Long.MAX_VALUE / NANOS_A_MILLI) * NANOS_A_MILLI;
+    }
+
+    private void requireMasterWithReplicas() {
+        if (isUnderWay()) {
+            throw new ErrorReply("ERR FAILOVER already in progress.");
+        }
+        if (replication.isReplica()) {
+            throw new ErrorReply("ERR FAILOVER is not valid when server is a replica.");
+        }
+        if (roster.attached().isEmpty()) {
+            throw new ErrorReply("ERR FAILOVER requires connected replicas.");
+        }
+    }
+
+    private void begin(FailoverOrder order) {
+        Optional<String> refusal = order.refusal(candidates());
+        if (refusal.isPresent()) {
+            throw new ErrorReply(refusal.get());
+        }
+        core.log()
+                .notice("FAILOVER to " + order.target().map(Object::toString).orElse("any replica")
+                        + " begins: writes wait");
+        replication.requestAcks();
+        enter(new Stage.Waiting(order, core.clock().nanos()));
+    }
+
+    private List<FailoverOrder.Candidate> candidates() {
+        return roster.attached().stream().map(this::candidate).toList();
+    }
+
+    private FailoverOrder.Candidate candidate(ReplicaPeer peer) {
+        ReplicaSession session = peer.attachedSession();
+        return new FailoverOrder.Candidate(
+                new FailoverOrder.Address(peer.host(), peer.listeningPort),
+                session.hasSnapshot(),
+                session.isOnline() && session.ackedOffset() == lineage.offset());
+    }
+
+    // ------------------------------------------------------------------ the stages
+
+    private void enter(Stage next) {
+        stage = next;
+        engine.holdWrites(WriteHold.FAILOVER, isUnderWay());
+        follower.handsOver(next instanceof Stage.HandingOver);
+    }
+
+    void endOfTurn(long nowNanos) {
+        switch (stage) {
+            case Stage.None _ -> {}
+            case Stage.Waiting(FailoverOrder order, long since) -> take(order.next(candidates(), nowNanos - since));
+            case Stage.HandingOver(FailoverOrder.Address to) -> awaitAnswer(to);
+        }
+    }
+
+    long wantsTurnWithinNanos(long nowNanos) {
+        return stage instanceof Stage.Waiting(FailoverOrder order, long since)
+                ? Math.max(0, order.timeoutNanos() - (nowNanos - since))
+                : Long.MAX_VALUE;
+    }
+
+    private void take(FailoverOrder.Step step) {
+        switch (step) {
+            case FailoverOrder.Step.Wait() -> {}
+            case FailoverOrder.Step.GiveUp() -> abort("no replica had everything in time");
+            case FailoverOrder.Step.HandOver(FailoverOrder.Address to) -> handOver(to, "it has everything");
+            case FailoverOrder.Step.Force(FailoverOrder.Address to) -> handOver(to, "time out exceeded");
+        }
+    }
+
+    private void handOver(FailoverOrder.Address to, String why) {
+        core.log().notice("FAILOVER to " + to + ": " + why + ", failing over.");
+        enter(new Stage.HandingOver(to));
+        boolean _ = replication.follow(to.host(), to.port());
+    }
+
+    private void awaitAnswer(FailoverOrder.Address to) {
+        switch (follower.link().answer()) {
+            case NONE_YET -> {}
+            case ACCEPTED -> {
+                core.log().notice("FAILOVER is done: " + to + " is the master");
+                enter(new Stage.None());
+            }
+            case REFUSED -> abort("Failover target rejected psync request");
+        }
+    }
+
+    private void abort(String why) {
+        core.log().warning("FAILOVER is given up: " + why);
+        replication.promote();
+        enter(new Stage.None());
+    }
+
+    // ------------------------------------------------------------------ the target's side
+
+    /// `PSYNC <id> <offset> FAILOVER`: the upstream hands its mastership over to this node.
+    void takeOver(Invocation in) {
+        if (in.node().membership().isMember()) {
+            throw new ErrorReply("ERR This node belongs to a set: its coordinator chooses the master");
+        }
+        if (isUnderWay()) {
+            return; // the request is refused as any other PSYNC is now
+        }
+        if (!replication.isReplica() && !hasTakenOver(in)) {
+            throw new ErrorReply("ERR PSYNC FAILOVER can't be sent to a master.");
+        }
+        if (replication.isReplica()
+                && !in.text(1).equalsIgnoreCase(lineage.history().id().hex())) {
+            throw new ErrorReply("ERR PSYNC FAILOVER replid must match my replid.");
+        }
+        replication.promote();
+    }
+
+    /// The old master asks again where the first answer was lost. A refusal would make it a second master.
+    private boolean hasTakenOver(Invocation in) {
+        return lineage.history().id2().isPresent()
+                && in.text(1).equalsIgnoreCase(lineage.secondId())
+                && in.whole(2) == lineage.history().secondOffset();
+    }
+}

@@ -1,0 +1,127 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A master of no set and its replica change places, with a real server on either side.
+final class FailoverIT {
+    private static final String STATE = "master_failover_state";
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private interface Scenario {
+        void play(Server master, Server replica, Wire toMaster, Wire toReplica) throws IOException;
+    }
+
+    private void attached(Pairing pairing, Scenario scenario) throws IOException {
+        try (Server master = pairing.master.start(folder, "master", "--repl-ping-replica-period", "3600");
+                Server replica = pairing.replica.start(folder, "replica");
+                Wire toMaster = master.wire();
+                Wire toReplica = replica.wire()) {
+            replica.follow(master);
+            replica.awaitSyncedWith(master);
+            toMaster.say("SET", "key", "first");
+            replica.awaitSyncedWith(master);
+            scenario.play(master, replica, toMaster, toReplica);
+        }
+    }
+
+    /// Redis is the master once, so each of these replies is also its own.
+    @ParameterizedTest
+    @EnumSource(names = {"NODE_OF_REDIS", "REDIS_OF_NODE"})
+    void the_replica_takes_over_with_every_acknowledged_write(Pairing pairing) throws IOException {
+        attached(pairing, (master, replica, toMaster, toReplica) -> {
+            refusesWrongOrders(toMaster, toReplica);
+            replica.signal("STOP");
+            toMaster.say("SET", "key", "acknowledged");
+
+            assertThat(toMaster.say("FAILOVER", "TO", "127.0.0.1", "" + replica.port()))
+                    .isEqualTo("OK");
+            assertThat(master.info(STATE)).isEqualTo("waiting-for-sync");
+            assertThat(toMaster.say("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.");
+            assertThat(toMaster.say("REPLICAOF", "NO", "ONE"))
+                    .isEqualTo("-ERR REPLICAOF not allowed while failing over.");
+            assertThat(toMaster.say("SYNC")).isEqualTo("-NOMASTERLINK Can't SYNC while failing over");
+            toMaster.send("SET", "key", "too late");
+            replica.signal("CONT");
+
+            assertThat(toMaster.readText()).startsWith("-READONLY");
+            master.awaitSyncedWith(replica);
+            assertThat(master.info(STATE)).isEqualTo("no-failover");
+            assertThat(toReplica.say("GETSET", "key", "new")).isEqualTo("acknowledged");
+            assertThat(replica.info("sync_full")).isEqualTo("0");
+        });
+    }
+
+    private static void refusesWrongOrders(Wire toMaster, Wire toReplica) {
+        assertThat(toReplica.say("FAILOVER")).isEqualTo("-ERR FAILOVER is not valid when server is a replica.");
+        assertThat(toMaster.say("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.");
+        assertThat(toMaster.say("FAILOVER", "TO", "host")).isEqualTo("-ERR syntax error");
+        assertThat(toMaster.say("FAILOVER", "TIMEOUT", "0")).isEqualTo("-ERR FAILOVER timeout must be greater than 0");
+        assertThat(toMaster.say("FAILOVER", "TO", "host", "1"))
+                .isEqualTo("-ERR FAILOVER target HOST and PORT is not a replica.");
+        assertThat(toMaster.say("FAILOVER", "FORCE"))
+                .isEqualTo("-ERR FAILOVER with force option requires both a timeout and target HOST and IP.");
+    }
+
+    @Test
+    void writes_go_on_after_a_timeout_an_abort_and_a_refusal() throws IOException {
+        attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
+            toReplica.say("ACL", "SETUSER", "default", "-psync");
+            replica.signal("STOP");
+            toMaster.say("INCR", "count");
+
+            assertThat(toMaster.say("FAILOVER", "TIMEOUT", "1")).isEqualTo("OK");
+            assertThat(toMaster.say("INCR", "count")).isEqualTo("2");
+
+            toMaster.say("FAILOVER", "TO", "127.0.0.1", "" + replica.port(), "TIMEOUT", "1", "FORCE");
+            master.awaitInfo(STATE, "failover-in-progress");
+            assertThat(toMaster.say("FAILOVER", "ABORT")).isEqualTo("OK");
+            assertThat(toMaster.say("INCR", "count")).isEqualTo("3");
+
+            replica.signal("CONT");
+            replica.awaitSyncedWith(master);
+            assertThat(toMaster.say("FAILOVER")).isEqualTo("OK");
+            assertThat(toMaster.say("INCR", "count")).isEqualTo("4");
+            assertThat(master.log()).contains("Failover target rejected psync request");
+        });
+    }
+
+    @Test
+    void a_target_whose_answer_was_lost_gives_it_again() throws IOException {
+        attached(Pairing.NODE_OF_REDIS, (master, replica, toMaster, toReplica) -> {
+            String id = master.info("master_replid");
+            long next = Long.parseLong(master.info("master_repl_offset")) + 1;
+            String lost = toReplica.say("PSYNC", id, "" + next, "FAILOVER");
+
+            try (Wire again = replica.wire()) {
+                assertThat(again.say("PSYNC", id, "" + (next + 1), "FAILOVER"))
+                        .isEqualTo("-ERR PSYNC FAILOVER can't be sent to a master.");
+                assertThat(again.say("PSYNC", id, "" + next, "FAILOVER"))
+                        .isEqualTo(lost)
+                        .isEqualTo("CONTINUE");
+            }
+        });
+    }
+
+    @Test
+    void a_master_does_not_follow_its_own_replica_before_that_is_promoted() throws IOException {
+        attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
+            master.follow(replica);
+            master.awaitLog("a cycle is not followed");
+            assertThat(master.info("master_link_status")).isEqualTo("down");
+
+            toReplica.say("REPLICAOF", "NO", "ONE");
+
+            master.awaitSyncedWith(replica);
+            assertThat(replica.info("sync_full")).isEqualTo("0");
+        });
+    }
+}
