@@ -110,6 +110,11 @@ public final class Directives {
             add("min-replicas-to-write", "min-slaves-to-write", new ValueType.Whole(0, INT_MAX), 0L, Change.LIVE);
     public static final Directive<Long> MIN_REPLICAS_MAX_LAG_SECONDS =
             add("min-replicas-max-lag", "min-slaves-max-lag", new ValueType.Whole(0, INT_MAX), 10L, Change.LIVE);
+    public static final Directive<Boolean> REPLICA_IGNORE_MAX_MEMORY =
+            replica("ignore-maxmemory", new ValueType.YesNo(), true);
+    public static final Directive<String> PROPAGATION_ERROR_BEHAVIOR =
+            choice("propagation-error-behavior", "ignore", Change.LIVE, "ignore", "panic", "panic-on-replicas");
+    public static final Directive<Boolean> RDB_DELETE_SYNC_FILES = yesNo("rdb-del-sync-files", false, Change.LIVE);
 
     // Security
     public static final Directive<String> REQUIRE_PASS = secret("requirepass", Change.LIVE);

@@ -42,7 +42,6 @@ final class InertDirectives {
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(
                 "always-show-logo", null, new ValueType.YesNo(), false, Directive.Change.START, false, false));
-        choice("propagation-error-behavior", "ignore", "ignore", "panic", "panic-on-replicas");
         yesNo("replica-ignore-disk-write-errors", false);
         choice("syslog-enabled", "no", "no");
         text("syslog-ident", "redis");
@@ -52,7 +51,6 @@ final class InertDirectives {
         text("aof_rewrite_cpulist", "");
         text("bgsave_cpulist", "");
         text("ignore-warnings", "");
-        choice("sanitize-dump-payload", "no", "no", "yes", "clients");
         whole("socket-mark-id", 0, 0, 0);
     }
 
@@ -69,7 +67,6 @@ final class InertDirectives {
         yesNo("aof-timestamp-enabled", false);
         yesNo("aof-rewrite-incremental-fsync", true);
         yesNo("aof-disable-auto-gc", false);
-        yesNo("rdb-del-sync-files", false);
     }
 
     /// Whoever says yes to these has what he wants: tables grow and shrink by and by, holes between the data are
@@ -82,7 +79,9 @@ final class InertDirectives {
         granted("lazyfree-lazy-server-del", null, false);
         granted("lazyfree-lazy-user-flush", null, false);
         granted("replica-lazy-flush", "slave-lazy-flush", false);
-        add("replica-ignore-maxmemory", "slave-ignore-maxmemory", new ValueType.Choice(List.of("yes")), "yes");
+        // Every payload and every snapshot is checked in depth.
+        ValueType<String> checks = new ValueType.Choice(List.of("no", "yes", "clients"));
+        all.add(new Directive<>("sanitize-dump-payload", null, checks, "no", Directive.Change.LIVE, false, true));
     }
 
     private void defragmentation() {

@@ -28,6 +28,8 @@ final class Admission {
         CommandSpec spec = flags.spec();
         if (client.isUpstream()) {
             requirePartOfHistory(flags);
+            // A replica may be set to evict, but what its upstream sends runs with or without room.
+            boolean _ = now.isReplica() && hasMemory.getAsBoolean();
             return;
         }
         if (!client.isAuthenticated() && !spec.has(CommandFlag.NO_AUTH) && access.needsLogin()) {
@@ -61,7 +63,11 @@ final class Admission {
         if (now.isLoading() && flags.lacks(CommandFlag.LOADING)) {
             throw ErrorReply.loading();
         }
+        if (flags.has(CommandFlag.NO_ASYNC_LOADING) && now.takesSnapshot()) {
+            throw ErrorReply.loading();
+        }
         if (client.isReplica() && flags.isData()) {
+            client.lastCommand(spec); // the log names it
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }
     }

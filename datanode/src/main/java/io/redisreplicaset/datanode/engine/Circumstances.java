@@ -4,6 +4,9 @@ package io.redisreplicaset.datanode.engine;
 public interface Circumstances {
     boolean isLoading();
 
+    /// A snapshot is being loaded, perhaps beside data that are served meanwhile.
+    boolean takesSnapshot();
+
     /// Follows another node.
     boolean isReplica();
 

@@ -35,6 +35,8 @@ public final class ConfigChanges implements ConfigControl {
         void changed() throws ConfigException;
     }
 
+    private static final Set<String> FIXED_WHILE_LOADING = Set.of("dir", "appendonly");
+
     private final EngineCore core;
     private final Optional<ConfigFile> file;
     private final Map<Directive<?>, Reaction> reactions = new HashMap<>();
@@ -50,6 +52,7 @@ public final class ConfigChanges implements ConfigControl {
         follow(this::resizeBacklog, Directives.REPL_BACKLOG_BYTES);
         follow(this::requireRoomForValues, Directives.PROTO_MAX_BULK_BYTES);
         follow(core.memoryUse()::configure, Directives.MAX_MEMORY);
+        follow(this::requireWholeReplicas, Directives.REPLICA_IGNORE_MAX_MEMORY);
         follow(core::configureInvalidations, Directives.TRACKED_KEYS);
         follow(core::configureLatency, Directives.LATENCY_THRESHOLD_MILLIS);
         follow(
@@ -102,6 +105,14 @@ public final class ConfigChanges implements ConfigControl {
         });
     }
 
+    private void requireWholeReplicas() throws ConfigException {
+        boolean isMember = !core.settings().get(Directives.REPLICASET_ID).isEmpty();
+        if (isMember && !core.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)) {
+            throw new ConfigException(
+                    "replica-ignore-maxmemory must be yes in a set, whose replicas hold what their master holds");
+        }
+    }
+
     private void requireRoomForValues() throws ConfigException {
         requireRoom(
                 core.settings().whole(Directives.PROTO_MAX_BULK_BYTES),
@@ -131,7 +142,8 @@ public final class ConfigChanges implements ConfigControl {
         for (int i = 0; i < namesAndValues.size(); i += 2) {
             String name = namesAndValues.get(i);
             Directive<?> directive = find(name);
-            if (directive.equals(Directives.DIR) && core.isLoading()) {
+            if (FIXED_WHILE_LOADING.contains(directive.name())
+                    && (core.isLoading() || core.loadProgress().isUnderWay())) {
                 throw ErrorReply.loading();
             }
             if (!seen.add(directive)) {

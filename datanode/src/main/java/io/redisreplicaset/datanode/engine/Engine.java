@@ -94,7 +94,7 @@ public final class Engine implements NodeControl {
                 || parts.circumstances().gate().isClosed(core.clock().nanos());
         this.expiry = new Expiry(core, leavesData);
         this.sweeps = new ExpirySweeps(core, expiry);
-        this.eviction = new Eviction(core, leavesData);
+        this.eviction = new Eviction(core, leavesData, parts, pause);
         this.clientEviction = new ClientEviction(core, this::remove);
         this.admission = new Admission(parts.circumstances(), core.access(), eviction::makeRoom);
         Node node = new EngineNode(core, commands, parts, this, this::scripts);
@@ -285,6 +285,10 @@ public final class Engine implements NodeControl {
     /// Whether what comes from upstream waits: CLIENT PAUSE holds a replica's data as it is, and so does a script.
     public boolean holdsUpstream() {
         return dispatcher.isMeanwhile() || pause.isPausedByClient(core.clock().unixMillis());
+    }
+
+    public boolean isInScript() {
+        return dispatcher.isMeanwhile();
     }
 
     /// Begins to run what has come from upstream at once.

@@ -11,7 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the data within `maxmemory`: deletes keys by `maxmemory-policy`, and tells when there is none to delete.
-/// Only who writes the history does so; a replica holds what its master holds.
+/// Only who writes the history does so; a replica holds what its master holds, unless it belongs to no set and has
+/// `replica-ignore-maxmemory no`.
 final class Eviction {
     /// Keys between two looks at the clock.
     private static final int KEYS_AT_ONCE = 16;
@@ -29,7 +30,7 @@ final class Eviction {
     private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
 
     /// @param leavesData the history is somebody else's, or stands still
-    Eviction(EngineCore core, BooleanSupplier leavesData) {
+    Eviction(EngineCore core, BooleanSupplier leavesData, Engine.Parts parts, PauseGate pause) {
         this.use = core.memoryUse();
         this.keyspace = core.keyspace();
         this.settings = core.settings();
@@ -38,8 +39,17 @@ final class Eviction {
         this.latency = core.latency();
         this.deletions = new OwnDeletions(core);
         this.clock = core.clock();
-        this.leavesData = leavesData;
+        this.leavesData = () -> leavesData.getAsBoolean() && !evictsAsReplica(core, parts, pause);
         this.pool = new EvictionPool(core.keyspace(), core.random());
+    }
+
+    private static boolean evictsAsReplica(EngineCore core, Engine.Parts parts, PauseGate pause) {
+        return !core.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)
+                && parts.replication().isReplica()
+                && !parts.membership().isMember()
+                && !core.isLoading()
+                && !core.loadProgress().isUnderWay()
+                && !pause.isPaused(core.clock().unixMillis());
     }
 
     /// Sees to it that the data is within its limit, as far as that can be done in a short time.

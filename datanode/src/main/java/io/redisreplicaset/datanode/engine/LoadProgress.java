@@ -15,6 +15,10 @@ public final class LoadProgress {
         return percent;
     }
 
+    public boolean isUnderWay() {
+        return percent != ALL;
+    }
+
     public void reached(int percentLoaded) {
         percent = percentLoaded;
         obstacle = "";

@@ -16,6 +16,11 @@ record NodeCircumstances(EngineCore core, Replication replication, Snapshots sna
     }
 
     @Override
+    public boolean takesSnapshot() {
+        return core.loadProgress().isUnderWay();
+    }
+
+    @Override
     public boolean isReplica() {
         return replication.isReplica();
     }

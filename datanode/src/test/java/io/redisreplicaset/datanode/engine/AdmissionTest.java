@@ -347,4 +347,14 @@ final class AdmissionTest {
         assertThat(client.received()).isEqualTo("nil");
         assertThat(third.received()).isEqualTo("+QUEUED");
     }
+
+    @Test
+    void serves_data_but_changes_no_role_and_no_file_while_a_snapshot_is_loaded_beside_them() {
+        node.core.loadProgress().reached(0);
+
+        assertThat(client.send("GET key")).isEqualTo("nil");
+        assertThat(client.send("REPLICAOF NO ONE")).startsWith("-LOADING");
+        assertThat(client.send("BGSAVE")).startsWith("-LOADING");
+        assertThat(client.send("CONFIG SET appendonly no")).startsWith("-LOADING");
+    }
 }

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.memory.Memory;
 import java.util.ArrayList;
@@ -230,5 +231,27 @@ final class EvictionTest {
                     .isEqualTo("-OOM the system grants this node no memory for the command");
             assertThat(writer.send("SET small x")).isEqualTo("+OK");
         }
+    }
+
+    @Test
+    void a_replica_evicts_where_it_is_told_to_and_keeps_that_out_of_the_history() {
+        node.surroundings.isReplica = true;
+        client.send("CONFIG SET replica-ignore-maxmemory no");
+        limit("allkeys-random", 100_000);
+
+        for (int i = 0; i < 500; i++) {
+            node.fromUpstream("SET", "key:" + i, "x".repeat(1000));
+        }
+
+        assertThat(node.stored(0)).isBetween(50L, 110L);
+        assertThat(node.history()).isEmpty();
+    }
+
+    @Test
+    void a_replica_of_a_set_can_not_be_told_to_evict() {
+        assertThat(new EngineUnderTest("replicaset-id some").client().send("CONFIG SET replica-ignore-maxmemory no"))
+                .contains("must be yes in a set");
+        assertThatThrownBy(() -> new EngineUnderTest("replicaset-id some", "replica-ignore-maxmemory no"))
+                .hasMessageContaining("must be yes in a set");
     }
 }

@@ -75,6 +75,11 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public boolean takesSnapshot() {
+            return core.loadProgress().isUnderWay();
+        }
+
+        @Override
         public boolean isReplica() {
             return isReplica;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,32 @@ final class FullSyncIT {
             }
             last.awaitSyncedWith(second);
             assertThat(last.digest()).isEqualTo(second.digest());
+        }
+    }
+
+    @Test
+    void a_copy_waits_for_the_end_of_a_script_that_reads_the_old_data() throws IOException {
+        try (Server master = Program.REDIS.start(folder, "master", "--repl-diskless-sync-delay", "3600");
+                Server replica = Program.NODE.start(
+                        folder, "replica", "--repl-diskless-load", "swapdb", "--busy-reply-threshold", "1");
+                Wire toMaster = master.wire();
+                Wire script = replica.wire();
+                Wire other = replica.wire()) {
+            script.say("SET", "old", "value");
+            replica.follow(master);
+            master.awaitInfo("connected_slaves", "1");
+            script.send("EVAL", "while redis.call('get', 'old') do end return 'gone'", "0");
+            Awaitility.await()
+                    .atMost(Server.PATIENCE)
+                    .until(() -> other.say("PING").startsWith("-BUSY"));
+
+            toMaster.say("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            master.awaitLog("Background RDB transfer terminated with success");
+
+            assertThat(other.say("PING")).startsWith("-BUSY");
+            assertThat(other.say("SCRIPT", "KILL")).isEqualTo("OK");
+            assertThat(script.readText()).contains("killed");
+            replica.awaitSyncedWith(master);
         }
     }
 }

@@ -325,6 +325,9 @@ public final class UpstreamFollower {
     }
 
     private int readSome(byte[] bytes, int at, int to) {
+        if (link.state().isTransfer() && engine.isInScript()) {
+            return 0; // a snapshot must not take the data away under a script
+        }
         return switch (link.state()) {
             case NONE, CONNECT, CONNECTING -> to - at;
             case AWAITING_LOGIN,

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.upstream;
 
 import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 ///   a command fails here    member of a set   it does not count, nor anything behind it: #obstacle, and the link ends
-///                           of no set         as in Redis: logged, counted, and on it goes
+///                           of no set         logged and counted; `propagation-error-behavior` may stop the node
 /// ```
 /// A member's ack says that its disk holds a write. So what it could not apply must be in no offset that it tells, and
 /// in no stream that it passes on.
@@ -173,6 +174,17 @@ final class UpstreamStream implements StreamReader.Applier {
         if (membership.isMember() && !failed.isMessage()) {
             obstacle = new Obstacle(failed.inWords(), kind);
         }
+        if (panics()) {
+            throw new IllegalStateException(
+                    "propagation-error-behavior asks for a stop: this node " + failed.inWords());
+        }
+    }
+
+    /// A member never does: an election may need what it holds. On a writable replica such errors are to be expected.
+    private boolean panics() {
+        return !membership.isMember()
+                && core.settings().isOn(Directives.REPLICA_READ_ONLY)
+                && !core.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("ignore");
     }
 
     @Override

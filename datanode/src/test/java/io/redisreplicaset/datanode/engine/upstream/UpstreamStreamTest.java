@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.upstream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
@@ -14,6 +15,8 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a replica makes of a command of its master that fails on it.
 final class UpstreamStreamTest {
@@ -147,5 +150,25 @@ final class UpstreamStreamTest {
 
         assertThat(stream.obstacle()).isNull();
         assertThat(node.stored(1)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"panic", "panic-on-replicas"})
+    void a_replica_of_no_set_stops_where_it_is_told_to_unless_it_is_writable(String behavior) {
+        isMember = false;
+        node.client().send("CONFIG SET replica-read-only no propagation-error-behavior " + behavior);
+        take("HNEXT hash");
+        node.client().send("CONFIG SET replica-read-only yes");
+
+        assertThatThrownBy(() -> take("HNEXT hash")).hasMessageContaining("could not apply 'hnext'");
+    }
+
+    @Test
+    void a_member_never_stops_over_a_command() {
+        node.client().send("CONFIG SET propagation-error-behavior panic");
+
+        take("HNEXT hash");
+
+        assertThat(stream.obstacle()).isNotNull();
     }
 }
