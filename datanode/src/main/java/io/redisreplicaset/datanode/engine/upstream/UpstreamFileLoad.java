@@ -18,13 +18,14 @@ import io.redisreplicaset.datanode.script.FunctionLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Puts a snapshot into a file while it arrives, and checks it on the way; only when it is known to be whole and
 /// good are the old data let go and the file loaded. So old data is served meanwhile, and memory never holds both.
 ///
 /// ```
-///   take… --arrived--> on its way to the disk --committed--> read from the disk --> IN_PLACE
+///   take… --arrived--> on its way to the disk --committed--> read from the disk --> renamed, if kept --> IN_PLACE
 /// ```
 final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Listener {
     private final EngineCore core;
@@ -36,10 +37,13 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     private final String folder;
     private final String fileName;
     private final BackgroundSnapshotFile file;
+    private final boolean keepsFile;
     private boolean isChecked;
     private boolean isOnItsWay;
     private boolean isOnDisk;
     private boolean isCancelled;
+    private boolean isRenaming;
+    private boolean isRenamed;
     private @Nullable BackgroundSnapshotReader reader;
     private @Nullable SnapshotLoad load;
     private String failure = "";
@@ -84,7 +88,10 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         }
     }
 
-    UpstreamFileLoad(EngineCore core, SnapshotLoads loads, UpstreamTarget target, SnapshotDisk disk) {
+    /// @param keepsFile the file becomes this node's own snapshot once it is loaded
+    UpstreamFileLoad(
+            EngineCore core, SnapshotLoads loads, UpstreamTarget target, SnapshotDisk disk, boolean keepsFile) {
+        this.keepsFile = keepsFile;
         this.core = core;
         this.loads = loads;
         this.target = target;
@@ -175,7 +182,9 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             open = disk.read(folder, fileName, () -> {})
                     .orElseThrow(() -> new IOException(fileName + ", just written, is not there any more"));
             reader = open;
-            removeFile();
+            if (!keepsFile) {
+                removeFile();
+            }
         }
         return open;
     }
@@ -195,12 +204,31 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         }
         return switch (loading.turn()) {
             case LOADING -> Progress.BUSY;
-            case LOADED -> {
-                target.filled(loading.facts());
-                yield Progress.IN_PLACE;
-            }
+            case LOADED -> finish(loading);
             case FAILED -> fail(loading.failure());
         };
+    }
+
+    private Progress finish(SnapshotLoad loaded) {
+        if (keepsFile && !isRenaming) {
+            isRenaming = true;
+            // No save may begin before the rename is done: this older file would take its place.
+            target.hide();
+            disk.rename(folder, fileName, core.settings().get(Directives.DB_FILENAME), this::renamed);
+        }
+        if (keepsFile && !isRenamed) {
+            return Progress.BUSY;
+        }
+        target.filled(loaded.facts());
+        return Progress.IN_PLACE;
+    }
+
+    private void renamed(Optional<String> refusal) {
+        isRenamed = true;
+        refusal.ifPresent(why -> {
+            core.log().warning("The snapshot from MASTER is loaded, but not kept on disk: " + why);
+            removeFile();
+        });
     }
 
     private Progress fail(String why) {
@@ -213,6 +241,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     private void closeReader() {
         BackgroundSnapshotReader open = reader;
         if (open != null) {
+            removeFile();
             open.close();
         }
     }

@@ -73,7 +73,9 @@ public final class UpstreamLoads {
         if (wish.equals("on-empty-db") && !core.holdsData()) {
             return new UpstreamMemoryLoad(loads, target, false, expectedBytes);
         }
-        return new UpstreamFileLoad(core, loads, target, disk);
+        boolean wantsNoFile = core.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
+                && core.settings().get(Directives.SAVE).isEmpty();
+        return new UpstreamFileLoad(core, loads, target, disk, !wantsNoFile);
     }
 
     private UpstreamLoad forMember(LoadedFacts facts, UpstreamTarget target, long expectedBytes)
@@ -90,7 +92,7 @@ public final class UpstreamLoads {
             case BESIDE_THE_DATA -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
             case IN_A_FILE_FIRST -> {
                 core.log().notice("There is no room for two sets of data: the copy goes to a file first");
-                yield new UpstreamFileLoad(core, loads, target, disk);
+                yield new UpstreamFileLoad(core, loads, target, disk, false);
             }
         };
     }

@@ -43,9 +43,8 @@ final class UpstreamTarget {
     void loadsAside() {
         boolean isOfThisHistory =
                 id.isPresent() && id.get().equals(lineage.history().id());
-        isHidden = !isOfThisHistory && !membership.isMember();
-        if (isHidden) {
-            core.loading(true);
+        if (!isOfThisHistory && !membership.isMember()) {
+            hide();
         }
         core.log().notice("MASTER <-> REPLICA sync: Loading DB in memory, beside the data of before");
     }
@@ -113,6 +112,12 @@ final class UpstreamTarget {
                 membership.historyGivenUp();
             }
         }
+    }
+
+    /// Clients hear LOADING until the snapshot is in place, or has come to nothing.
+    void hide() {
+        isHidden = true;
+        core.loading(true);
     }
 
     private void show() {

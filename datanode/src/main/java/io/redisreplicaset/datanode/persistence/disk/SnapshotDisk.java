@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -75,6 +76,21 @@ public final class SnapshotDisk {
     /// is not to be the node's own.
     public String temporaryName() {
         return "temp-" + processId + "-" + backgroundFiles.incrementAndGet() + ".rdb";
+    }
+
+    /// Puts a whole snapshot in the place of another one, in the background.
+    ///
+    /// @param done hears on the owner's thread why that failed; nothing where it did not
+    public void rename(String folder, String from, String to, Consumer<Optional<String>> done) {
+        disk.execute(() -> {
+            try {
+                SnapshotFile.rename(
+                        absolute(folder).resolve(from), absolute(folder).resolve(to));
+                owner.execute(() -> done.accept(Optional.empty()));
+            } catch (IOException refused) {
+                owner.execute(() -> done.accept(Optional.of(String.valueOf(refused.getMessage()))));
+            }
+        });
     }
 
     /// Whether one more file may be begun in the background; if so, [#create] must follow.

@@ -94,16 +94,25 @@ public final class SnapshotFile {
         sync();
         close();
         try {
-            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+            rename(temporary, target);
         } catch (IOException refused) {
             discard();
+            throw refused;
+        }
+    }
+
+    /// Gives a file that is on the disk another name, which outlasts a power cut.
+    static void rename(Path temporary, Path target) throws IOException {
+        try {
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException refused) {
             throw new IOException("can't move " + temporary + " to " + target + ": " + DiskReason.of(refused), refused);
         }
-        syncFolder();
+        syncFolder(target);
     }
 
     /// Makes the disk keep the new name.
-    private void syncFolder() throws IOException {
+    private static void syncFolder(Path target) throws IOException {
         try (FileChannel folder = FileChannel.open(folderOf(target), StandardOpenOption.READ)) {
             folder.force(true);
         } catch (IOException refused) {

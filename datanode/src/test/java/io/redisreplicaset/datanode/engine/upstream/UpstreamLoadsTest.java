@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.upstream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.MembershipUnderTest;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
@@ -17,8 +18,11 @@ import io.redisreplicaset.datanode.memory.View;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +39,7 @@ final class UpstreamLoadsTest {
     private final SnapshotFixture master = new SnapshotFixture();
     private boolean othersCountOnData = true;
     private boolean hasGivenUp;
+    private boolean isMember = true;
 
     private UpstreamLoad load = load(new SnapshotsOnDisk(node, folder));
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, folder);
@@ -43,7 +48,7 @@ final class UpstreamLoadsTest {
         MembershipUnderTest membership = new MembershipUnderTest() {
             @Override
             public boolean isMember() {
-                return true;
+                return isMember;
             }
 
             @Override
@@ -180,5 +185,43 @@ final class UpstreamLoadsTest {
         load.take(copy, at, copy.length - at);
         assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
         assertThat(node.digest()).isEqualTo(master.digest());
+    }
+
+    private void copyAsReplicaOfNoSet() {
+        isMember = false;
+        load = load(disk);
+        byte[] copy = copy(1);
+        load.take(copy, 0, copy.length);
+        assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
+        assertThat(node.core.isLoading()).isFalse();
+    }
+
+    @Test
+    void a_replica_of_no_set_keeps_the_copy_as_its_own_snapshot() throws IOException {
+        copyAsReplicaOfNoSet();
+
+        assertThat(disk.loaded()).isEqualTo(master.digest());
+        assertThat(disk.temporaries()).isEmpty();
+    }
+
+    @Test
+    void a_copy_that_can_not_be_kept_is_served_all_the_same() throws IOException {
+        Files.createDirectory(disk.file());
+
+        copyAsReplicaOfNoSet();
+
+        assertThat(node.digest()).isEqualTo(master.digest());
+        assertThat(node.logged).anyMatch(line -> line.contains("not kept on disk"));
+        assertThat(disk.temporaries()).isEmpty();
+    }
+
+    @Test
+    void a_replica_that_never_saves_can_be_told_to_leave_no_file() {
+        node.settings.set(Directives.SAVE, List.of());
+        node.settings.set(Directives.RDB_DELETE_SYNC_FILES, true);
+
+        copyAsReplicaOfNoSet();
+
+        assertThat(folder).isEmptyDirectory();
     }
 }
