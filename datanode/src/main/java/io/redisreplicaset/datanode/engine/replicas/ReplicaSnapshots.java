@@ -17,9 +17,7 @@ import io.redisreplicaset.datanode.replication.master.SnapshotSharing.Waiting;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The full syncs: who waits for a snapshot gets the next one that begins, whoever that begins for.
@@ -36,14 +34,13 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
     private final SnapshotWalks walks;
     private final SnapshotFacts facts;
 
-    /// Copies on their way, by the file that they come from.
-    private final Map<SharedSnapshotFile, List<ReplicaCopy>> copies = new LinkedHashMap<>();
+    /// Those of which copies are on their way.
+    private final List<ReplicaGroup> groups = new ArrayList<>();
 
-    /// The one that is being written; null while none is, or none for replicas.
-    private @Nullable SharedSnapshotFile present;
+    /// The one whose snapshot is being written; null while none is, or none for replicas.
+    private @Nullable ReplicaGroup present;
 
-    /// Replicas that are sent it while it is written, or were, and have not gone.
-    private long readersOfPresent;
+    private Runnable save;
 
     /// @param facts what a snapshot of this moment tells of its history
     public ReplicaSnapshots(
@@ -57,14 +54,21 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
         this.roster = roster;
         this.walks = walks;
         this.facts = facts;
+        this.save = () -> walks.begin(facts);
         walks.serve(this);
         roster.onUnwantedCopy(this::gone);
     }
 
+    /// @param backgroundSave begins a snapshot that also becomes the node's own
+    public void savesBy(Runnable backgroundSave) {
+        save = backgroundSave;
+    }
+
     /// Goes on with all copies, and begins a snapshot if one is due.
     public void serve(long nowNanos) {
-        if (!copies.isEmpty()) {
+        if (!groups.isEmpty()) {
             sendOn();
+            waiting(false).forEach(this::joinLate);
         }
         waiting(true).forEach(this::sendKeyless);
         List<ReplicaPeer> waiting = waiting(false);
@@ -74,9 +78,34 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
         List<Waiting> times = waiting.stream()
                 .map(replica -> new Waiting(replica.takesEndMark, replica.waitingSinceNanos()))
                 .toList();
-        if (walks.mayBegin(nowNanos) && SnapshotSharing.isDue(times, copies.size(), policy(), nowNanos)) {
-            walks.begin(facts);
+        if (walks.mayBegin(nowNanos) && SnapshotSharing.isDue(times, groups.size(), policy(), nowNanos)) {
+            begin();
         }
+    }
+
+    /// With `repl-diskless-sync no` the snapshot is also a save, where saves are wanted.
+    private void begin() {
+        if (policy().whileWritten() || core.settings().get(Directives.SAVE).isEmpty()) {
+            walks.begin(facts);
+        } else {
+            save.run();
+        }
+    }
+
+    /// A sync by way of a file waits for nobody, so who comes while the file is written shares it. Not so a member of a
+    /// set, whose own data may be newer than that file, nor a tool that wants the data of this moment.
+    private void joinLate(ReplicaPeer replica) {
+        ReplicaGroup group = present;
+        boolean takesOlder = replica.hello == null && !replica.wantsSnapshotOnly && !policy().whileWritten();
+        if (takesOlder && group != null && group.keepsStream() && !roster.isTooOldFor(replica, group.nextOffset())) {
+            core.log().notice("Replica " + replica.name() + " shares the snapshot that is being written");
+            add(replica, group);
+        }
+    }
+
+    private void add(ReplicaPeer replica, ReplicaGroup group) {
+        group.add(core, replica, policy().isSentWhileWritten(replica.takesEndMark));
+        placeAt(replica, group.nextOffset());
     }
 
     /// Asked in every turn, and nearly always empty: that costs nothing.
@@ -104,32 +133,28 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
 
     /// Nobody is being sent a snapshot.
     public boolean areNone() {
-        return copies.isEmpty();
+        return groups.isEmpty();
+    }
+
+    @Override
+    public boolean isSending() {
+        return groups.stream().anyMatch(group -> group.count(true) > 0);
     }
 
     // ------------------------------------------------------------------ a snapshot begins, and ends
 
     @Override
     public boolean joins(SharedSnapshotFile file) {
-        List<ReplicaPeer> waiting = SnapshotSharing.mayJoin(copies.size()) ? waiting(false) : List.of();
+        List<ReplicaPeer> waiting = SnapshotSharing.mayJoin(groups.size()) ? waiting(false) : List.of();
         if (waiting.isEmpty()) {
             return false;
         }
         lineage.streamIsJoined();
-        List<ReplicaCopy> begun = new ArrayList<>();
-        for (ReplicaPeer replica : waiting) {
-            boolean isSentWhileWritten = policy().isSentWhileWritten(replica.takesEndMark);
-            // The news brings a turn, and in that the copy goes on.
-            ReplicaCopy copy = new ReplicaCopy(core, replica, file.tail(() -> {}), isSentWhileWritten);
-            replica.isSent(copy);
-            placeAt(replica, lineage.offset() + 1);
-            begun.add(copy);
-        }
-        copies.put(file, begun);
-        present = file;
-        readersOfPresent =
-                begun.stream().filter(ReplicaCopy::isSentWhileWritten).count();
-        announce(readersOfPresent, begun.size() - readersOfPresent);
+        ReplicaGroup group = new ReplicaGroup(file, lineage.offset() + 1);
+        waiting.forEach(replica -> add(replica, group));
+        groups.add(group);
+        present = group;
+        announce(group.count(true), group.count(false));
         return true;
     }
 
@@ -158,15 +183,8 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
 
     @Override
     public void written(SharedSnapshotFile file) {
+        long whenWhole = present == null ? 0 : present.count(false);
         present = null;
-        if (readersOfPresent > 0) {
-            core.log()
-                    .notice("Diskless rdb transfer, done reading from pipe, " + readersOfPresent
-                            + " replicas still up.");
-        }
-        long whenWhole = copies.getOrDefault(file, List.of()).stream()
-                .filter(copy -> !copy.isSentWhileWritten())
-                .count();
         if (whenWhole > 0) {
             core.log().notice("Full sync: the file is written and goes to " + whenWhole + " replicas");
         }
@@ -174,14 +192,26 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
 
     @Override
     public void failed(SnapshotFailure why) {
-        SharedSnapshotFile file = present;
+        ReplicaGroup group = present;
         present = null;
-        if (file != null) {
-            core.log().warning("Full sync given up: " + why.what());
-            for (ReplicaCopy copy : List.copyOf(copies.getOrDefault(file, List.of()))) {
-                if (!copy.isWhole()) {
-                    roster.drop(copy.replica());
-                }
+        if (group != null) {
+            giveUp(group, why.what());
+        }
+    }
+
+    /// The replicas would load all only to delete it, and the snapshot keeps the memory that was to be freed.
+    @Override
+    public void dataWasFlushed() {
+        if (present != null) {
+            giveUp(present, "the data was flushed");
+        }
+    }
+
+    private void giveUp(ReplicaGroup group, String why) {
+        core.log().warning("Full sync given up: " + why);
+        for (ReplicaCopy copy : group.copies()) {
+            if (!copy.isWhole()) {
+                roster.drop(copy.replica());
             }
         }
     }
@@ -189,14 +219,14 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
     // ------------------------------------------------------------------ the copies
 
     private void sendOn() {
-        for (List<ReplicaCopy> ofOneFile : List.copyOf(copies.values())) {
-            for (ReplicaCopy copy : List.copyOf(ofOneFile)) {
+        for (ReplicaGroup group : List.copyOf(groups)) {
+            for (ReplicaCopy copy : group.copies()) {
                 String failure = copy.failure();
                 if (failure != null) {
                     core.log().warning("Full sync given up: " + failure);
                     roster.drop(copy.replica());
                 } else if (copy.goOn()) {
-                    forget(copy);
+                    end(group, copy, true);
                     sent(copy.replica());
                 }
             }
@@ -222,24 +252,34 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
 
     /// A replica's connection is closed: nobody needs its copy.
     private void gone(ReplicaCopy copy) {
-        SharedSnapshotFile file = present;
-        boolean isOfPresent =
-                file != null && copies.getOrDefault(file, List.of()).contains(copy);
-        forget(copy);
-        if (isOfPresent) {
-            readersOfPresent -= copy.isSentWhileWritten() ? 1 : 0;
-            if (readersOfPresent == 0 && !copies.containsKey(file)) {
+        for (ReplicaGroup group : List.copyOf(groups)) {
+            if (group.copies().contains(copy)) {
+                end(group, copy, false);
+            }
+        }
+    }
+
+    private void end(ReplicaGroup group, ReplicaCopy copy, boolean isSent) {
+        group.remove(copy, isSent);
+        if (copy.isSentWhileWritten() && group.count(true) == 0) {
+            announceEnd(group);
+        }
+        if (group.copies().isEmpty()) {
+            groups.remove(group);
+            if (group.equals(present) && group.served().isEmpty()) {
                 present = null;
-                // As above: words that are waited for.
-                core.log().notice("Diskless rdb transfer, last replica dropped, killing fork child.");
                 walks.leave(this);
             }
         }
     }
 
-    private void forget(ReplicaCopy copy) {
-        copy.close();
-        copies.values().forEach(each -> each.remove(copy));
-        copies.values().removeIf(List::isEmpty);
+    /// As at the beginning: words that are waited for.
+    private void announceEnd(ReplicaGroup group) {
+        long stillUp =
+                group.served().stream().filter(roster.attached()::contains).count();
+        String outcome = stillUp == 0
+                ? "last replica dropped, killing fork child."
+                : "done reading from pipe, " + stillUp + " replicas still up.";
+        core.log().notice("Diskless rdb transfer, " + outcome);
     }
 }

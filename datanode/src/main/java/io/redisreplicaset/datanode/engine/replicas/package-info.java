@@ -14,6 +14,7 @@
 /// | [ReplicaOptions] | REPLCONF |
 /// | [ReplicaRequests] | PSYNC and SYNC |
 /// | [ReplicaSnapshots] | the full syncs: which replica gets which snapshot |
+/// | [ReplicaGroup] | the replicas that share one snapshot |
 /// | [ReplicaCopy] | a snapshot on its way to one replica |
 /// | [ReplicaKeylessSnapshot] | one without any keys, for `redis-cli --functions-rdb` |
 @NullMarked

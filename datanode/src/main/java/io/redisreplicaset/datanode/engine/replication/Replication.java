@@ -103,6 +103,7 @@ public final class Replication
     /// Wires what could not be there when this was made. Nobody is followed yet.
     public void connect(Engine itsEngine) {
         engine = itsEngine;
+        snapshots.savesBy(() -> itsEngine.snapshots().saveInBackground(true, false));
         UpstreamLoads loads =
                 new UpstreamLoads(core, lineage, this::letGoOfReaders, ports.membership(), ports.loads(), ports.disk());
         UpstreamFollower follower = new UpstreamFollower(

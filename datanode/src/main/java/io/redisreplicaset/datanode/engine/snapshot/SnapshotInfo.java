@@ -30,7 +30,7 @@ final class SnapshotInfo {
         lines.add("loading", core.isLoading()).add("async_loading", isAside && !core.isLoading());
         progress(lines, walks.progress());
         lines.add("rdb_changes_since_last_save", core.stats().dirty)
-                .add("rdb_bgsave_in_progress", !walks.isIdle())
+                .add("rdb_bgsave_in_progress", !walks.isIdle() || walks.isSending())
                 .add("rdb_last_save_time", status.lastGoodSeconds())
                 .add("rdb_last_bgsave_status", status.lastFailed() ? "err" : "ok")
                 .add("rdb_last_bgsave_time_sec", status.lastDurationSeconds())

@@ -37,6 +37,14 @@ public final class SnapshotWalks implements EnginePart {
         void written(SharedSnapshotFile file);
 
         void failed(SnapshotFailure why);
+
+        /// All keys were deleted: a snapshot that is being written may be of no use any more.
+        default void dataWasFlushed() {}
+
+        /// Whether it still sends a snapshot that tools take for a save in progress, as in Redis's diskless sync.
+        default boolean isSending() {
+            return false;
+        }
     }
 
     /// Where changes came too fast for a snapshot, the next one that nobody asked for by name waits so long.
@@ -215,6 +223,10 @@ public final class SnapshotWalks implements EnginePart {
         }
     }
 
+    void dataWasFlushed() {
+        users.forEach(User::dataWasFlushed);
+    }
+
     /// Ends the walk at once; all whom it serves hear it.
     void cancel(String why) {
         Running present = running;
@@ -308,6 +320,10 @@ public final class SnapshotWalks implements EnginePart {
     /// @param heldBytes memory that only the snapshot needs
     record Progress(long keysWritten, long keys, long heldBytes) {
         static final Progress NONE = new Progress(0, 0, 0);
+    }
+
+    boolean isSending() {
+        return users.stream().anyMatch(User::isSending);
     }
 
     /// What the last snapshot has cost, or the present one so far.

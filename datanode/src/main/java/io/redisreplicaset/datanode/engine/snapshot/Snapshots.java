@@ -181,6 +181,7 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     @Override
     public void allRemoved() {
         cancelBackground("the data was flushed");
+        walks.dataWasFlushed();
         if (!core.settings().get(Directives.SAVE).isEmpty()) {
             // What was flushed must not come back after a crash: this does not wait for a save point.
             isBehindFlush = !isScheduled;

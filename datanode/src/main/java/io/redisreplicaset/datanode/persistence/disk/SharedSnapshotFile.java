@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,8 @@ public final class SharedSnapshotFile implements SnapshotTarget {
     private final Path memoryFolder;
     private final AtomicBoolean hasNews = new AtomicBoolean();
 
-    /// Of the owner, until the writer begins.
-    private final List<SnapshotTail> tails = new ArrayList<>();
+    /// The owner adds to them; the writer looks whether there are any.
+    private final List<SnapshotTail> tails = new CopyOnWriteArrayList<>();
 
     /// The name under which it is kept; null where it isn't.
     private volatile @Nullable String keptAs;
@@ -78,7 +79,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         return refusal;
     }
 
-    /// Somebody who reads it from its first byte on. To be asked for before it begins.
+    /// Somebody who reads it from its first byte on. To be asked for before it begins, or while another one is open.
     ///
     /// @param hasMore called on the owner's thread when there is something to be taken, or the end
     public SnapshotTail tail(Runnable hasMore) {

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.replication.master;
 import java.util.List;
 
 /// When a snapshot begins for replicas. All who wait then are sent the same one; whoever comes later gets the
-/// next.
+/// next, unless `repl-diskless-sync` is off and the file is still being written.
 public final class SnapshotSharing {
     /// Snapshots that are being sent while another one may begin: so a replica that takes its copy slowly does not
     /// keep all others waiting. Each costs room on the disk until the last replica has taken it.

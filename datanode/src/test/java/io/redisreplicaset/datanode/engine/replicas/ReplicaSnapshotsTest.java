@@ -283,4 +283,60 @@ final class ReplicaSnapshotsTest {
 
         assertThat(roster.attached()).isEmpty();
     }
+
+    @Test
+    void whoever_comes_while_a_file_is_written_shares_it_and_the_stream_behind_it() {
+        node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
+        ReplicaPeer first = replica(true);
+        snapshots.serve(node.clock.nanos());
+        String wanted = node.digest();
+        node.set(0, "key1", "changed");
+        node.core.stream().append(new byte[] {'x'}, 0, 1);
+
+        ReplicaPeer late = replica(true);
+        turns(8);
+
+        assertThat(digestOf(taken(first))).isEqualTo(wanted);
+        assertThat(digestOf(taken(late))).isEqualTo(wanted);
+        roster.pump();
+        assertThat(taken(late)).asString().isEqualTo("x");
+    }
+
+    @Test
+    void a_sync_by_way_of_a_file_is_a_save_that_outlasts_its_replica() throws IOException {
+        node.settings.set(Directives.REPL_DISKLESS_SYNC, false);
+        snapshots.savesBy(() -> disk.snapshots.saveInBackground(true, false));
+        ReplicaPeer replica = replica(true);
+        snapshots.serve(node.clock.nanos());
+
+        roster.drop(replica);
+        turns(5);
+
+        assertThat(disk.loaded()).isEqualTo(node.digest());
+    }
+
+    @Test
+    void a_flush_ends_the_snapshot_of_what_it_has_deleted() {
+        replica(true);
+        snapshots.serve(node.clock.nanos());
+
+        disk.snapshots.allRemoved();
+
+        assertThat(roster.attached()).isEmpty();
+        assertThat(node.core.keyspace().memory().hasSnapshot()).isFalse();
+    }
+
+    @Test
+    void a_transfer_is_over_when_the_slowest_replica_has_it_or_is_gone() {
+        replica(true);
+        ReplicaPeer slow = replica(true);
+        ((FakeOutput) slow.output()).isFull = true;
+        turns(5);
+        assertThat(snapshots.isSending()).isTrue();
+
+        roster.drop(slow);
+
+        assertThat(snapshots.isSending()).isFalse();
+        assertThat(node.logged).anyMatch(line -> line.endsWith("1 replicas still up."));
+    }
 }
