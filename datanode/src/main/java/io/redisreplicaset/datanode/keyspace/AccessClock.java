@@ -50,6 +50,15 @@ public final class AccessClock {
         minutes = (int) (unixMillis / 60_000) & MINUTES_MASK;
     }
 
+    /// A clock that stands still at this instant, for the thread that writes a snapshot.
+    public AccessClock stopped() {
+        AccessClock copy = new AccessClock(random);
+        copy.configure(countsUses, logFactor, decayMinutes);
+        copy.seconds = seconds;
+        copy.minutes = minutes;
+        return copy;
+    }
+
     /// What is noted about a key that comes into being.
     int ofNewKey() {
         return countsUses ? minutes << 8 | COUNT_OF_NEW_KEY : seconds;

@@ -48,4 +48,9 @@ public enum EvictionPolicy {
     public boolean countsUses() {
         return measure == Measure.FREQUENCY;
     }
+
+    /// Whether it matters when or how often a key was used.
+    public boolean goesByUse() {
+        return measure == Measure.FREQUENCY || measure == Measure.IDLE_TIME;
+    }
 }

@@ -16,6 +16,7 @@ public final class NewStrings {
     private final Memory memory;
     private final Records records;
     private final AccessClock access;
+    private final StoredKey last;
     private final int[] made = new int[MOST];
     private final int[] hashes = new int[MOST];
     private final int[] keyEnds = new int[MOST + 1];
@@ -28,6 +29,7 @@ public final class NewStrings {
         this.memory = memory;
         this.records = records;
         this.access = access;
+        this.last = new StoredKey(memory);
     }
 
     public boolean isFull() {
@@ -64,6 +66,11 @@ public final class NewStrings {
         made[count] = record;
         hashes[count] = database.hash(key, offset, length);
         keyEnds[++count] = from + length;
+    }
+
+    /// Notes the use of the key that was added last: see [Database#wasUsed].
+    public void lastWasUsed(long idleSeconds, int frequency) {
+        database.wasUsed(last.of(made[count - 1]), idleSeconds, frequency);
     }
 
     /// Puts all of them into the table. A key that was there already has the new value then.

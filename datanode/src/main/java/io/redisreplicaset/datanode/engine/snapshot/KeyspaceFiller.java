@@ -19,12 +19,14 @@ import io.redisreplicaset.datanode.value.Compound;
 import io.redisreplicaset.datanode.value.StreamFiller;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the bytes of a snapshot straight into a keyspace: no key and no value becomes a Java object.
 final class KeyspaceFiller implements RdbVisitor {
     private static final int MAX_SHOWN_KEY_BYTES = 128;
     private static final int MAX_SHOWN_EMPTY_KEYS = 10;
+    private static final int UNTOLD = -1;
 
     /// A key takes no fewer bytes in a snapshot: its type, and two strings with their lengths.
     private static final int LEAST_BYTES_A_KEY = 3;
@@ -52,6 +54,10 @@ final class KeyspaceFiller implements RdbVisitor {
     private @Nullable ArrivingString arriving;
     private @Nullable Compound filling;
 
+    // What the snapshot has told of the use of the key that is being read.
+    private long idleSeconds = UNTOLD;
+    private int frequency = UNTOLD;
+
     KeyspaceFiller(
             EngineCore core,
             Keyspace target,
@@ -66,6 +72,7 @@ final class KeyspaceFiller implements RdbVisitor {
         this.listener = listener;
         this.room = room;
         this.nowMillis = core.clock().unixMillis();
+        target.access().now(nowMillis);
         this.database = target.database(0);
         this.strings = database.newStrings();
         this.reader = new RdbReader(this, core.settings().isOn(Directives.RDB_CHECKSUM) && !core.skipsChecksums());
@@ -187,6 +194,37 @@ final class KeyspaceFiller implements RdbVisitor {
     }
 
     @Override
+    public void idle(long seconds) {
+        idleSeconds = seconds;
+    }
+
+    @Override
+    public void frequency(int count) {
+        frequency = count;
+    }
+
+    private boolean isUseTold() {
+        return idleSeconds != UNTOLD || frequency != UNTOLD;
+    }
+
+    private void forgetUse() {
+        idleSeconds = UNTOLD;
+        frequency = UNTOLD;
+    }
+
+    /// A key has entered the table by itself.
+    private void entered(RdbString key, long keysBefore) throws RdbFormatException {
+        if (database.size() == keysBefore) {
+            requireReplacing(key.copy());
+        }
+        if (isUseTold()) {
+            database.wasUsed(Objects.requireNonNull(database.find(key.copy())), idleSeconds, frequency);
+            forgetUse();
+        }
+        keysLoaded++;
+    }
+
+    @Override
     public void string(int index, RdbString key, RdbString value, long expireAtMillis) throws RdbFormatException {
         if (isLeftOut(index, key, expireAtMillis)) {
             return;
@@ -200,6 +238,10 @@ final class KeyspaceFiller implements RdbVisitor {
         } else {
             strings.add(
                     key.array(), key.offset(), key.length(), value.array(), value.offset(), value.length(), expireAt);
+        }
+        if (isUseTold()) {
+            strings.lastWasUsed(idleSeconds, frequency);
+            forgetUse();
         }
         keysLoaded++;
     }
@@ -231,10 +273,7 @@ final class KeyspaceFiller implements RdbVisitor {
                 enter();
                 long before = database.size();
                 database.strings().set(key.array(), key.offset(), key.length(), value, expiry(expireAtMillis));
-                if (database.size() == before) {
-                    requireReplacing(key.copy());
-                }
-                keysLoaded++;
+                entered(key, before);
             }
         };
     }
@@ -281,6 +320,7 @@ final class KeyspaceFiller implements RdbVisitor {
     }
 
     private void noteEmpty(RdbString key) {
+        forgetUse();
         if (keysEmpty++ < MAX_SHOWN_EMPTY_KEYS) {
             core.log().warning("Loading RDB, skipping empty key: " + shown(key.copy()));
         }
@@ -301,10 +341,7 @@ final class KeyspaceFiller implements RdbVisitor {
         enter();
         long before = database.size();
         database.put(key.array(), key.offset(), key.length(), value, expireAt);
-        if (database.size() == before) {
-            requireReplacing(key.copy());
-        }
-        keysLoaded++;
+        entered(key, before);
     }
 
     private boolean isLeftOut(int index, RdbString key, long expireAtMillis) {
@@ -313,6 +350,7 @@ final class KeyspaceFiller implements RdbVisitor {
             return false;
         }
         keysExpired++;
+        forgetUse();
         listener.expired(index, key.copy());
         return true;
     }

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
@@ -168,6 +169,10 @@ public final class SnapshotWalks implements EnginePart {
         long usedBytes = core.keyspace().memory().usedBytes();
         SnapshotAux.write(writer, facts, core.clock().unixMillis(), usedBytes);
         core.functions().write(writer);
+        if (EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY)).goesByUse()) {
+            core.keyspace().access().now(core.clock().unixMillis());
+            writer.tellsUses(core.keyspace().access().stopped());
+        }
         return writer;
     }
 

@@ -53,8 +53,8 @@ public final class RdbReader {
     private final NumbersRecord sizes;
     private final NumbersRecord expireSeconds;
     private final NumbersRecord expireMillis;
-    private final NumbersRecord idle = new NumbersRecord(Token.LENGTH, 1, RdbReader::drop);
-    private final NumbersRecord frequency = new NumbersRecord(Token.BYTE, 1, RdbReader::drop);
+    private final NumbersRecord idle;
+    private final NumbersRecord frequency;
     private final NumbersRecord slotInfo = new NumbersRecord(Token.LENGTH, 3, RdbReader::drop);
 
     private Phase phase = Phase.MAGIC;
@@ -78,6 +78,8 @@ public final class RdbReader {
         this.expireSeconds =
                 new NumbersRecord(Token.FIXED_4, 1, numbers -> entry.expireAt(numbers[0] * MILLIS_A_SECOND));
         this.expireMillis = new NumbersRecord(Token.FIXED_8, 1, numbers -> entry.expireAt(numbers[0]));
+        this.idle = new NumbersRecord(Token.LENGTH, 1, numbers -> visitor.idle(numbers[0]));
+        this.frequency = new NumbersRecord(Token.BYTE, 1, numbers -> visitor.frequency((int) numbers[0]));
         this.record = entry;
     }
 
@@ -242,7 +244,7 @@ public final class RdbReader {
     }
 
     private static void drop(long[] numbers) {
-        // How often or how long ago a key was used steers eviction, and slots steer a cluster: neither is kept here.
+        // Slots steer a cluster, and there is none here.
     }
 
     private void endOfRecords() {

@@ -19,6 +19,12 @@ public interface RdbVisitor {
     /// How many keys the present database has, and how many of them expire. A hint: it may be wrong.
     default void sizes(long keys, long expiring) {}
 
+    /// The next key was last used so long ago.
+    default void idle(long seconds) {}
+
+    /// The counter of the next key's uses, up to 255.
+    default void frequency(int count) {}
+
     /// Something was passed over that no key depends on.
     default void skipped(String what) {}
 

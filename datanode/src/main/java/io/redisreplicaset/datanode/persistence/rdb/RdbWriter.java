@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.keyspace.AccessClock;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class RdbWriter {
     private int version = VERSION;
     private int database = NO_DATABASE;
     private @Nullable ValueRest rest;
+    private @Nullable AccessClock uses;
 
     /// What of the buffer is in the checksum.
     private int summedTo;
@@ -65,6 +67,11 @@ public final class RdbWriter {
 
     static int versionOf(boolean hasFieldTimes) {
         return hasFieldTimes ? VERSION_WITH_FIELD_TIMES : VERSION;
+    }
+
+    /// Each key is to tell how long ago or how often it was used, so that eviction goes on where it was.
+    public void tellsUses(AccessClock clock) {
+        uses = clock;
     }
 
     /// A fact about the snapshot.
@@ -112,12 +119,25 @@ public final class RdbWriter {
             out.oneByte(RdbOpcode.EXPIRE_MILLIS);
             out.fixed8(key.expireAtMillis());
         }
+        if (uses != null) {
+            use(uses, key.accessClock());
+        }
         out.oneByte(ValueFormats.typeOf(key).number());
         int length = key.length();
         byte[] name = out.scratch(length);
         key.copyOut(name, 0);
         out.string(name, 0, length);
         rest = ValueFormats.write(key, out);
+    }
+
+    private void use(AccessClock clock, int noted) {
+        if (clock.countsUses()) {
+            out.oneByte(RdbOpcode.FREQUENCY);
+            out.oneByte(clock.frequency(noted));
+        } else {
+            out.oneByte(RdbOpcode.IDLE);
+            out.length(clock.idleSeconds(noted));
+        }
     }
 
     /// Whether the last entry is not written to its end: nothing else may be written before.

@@ -1,0 +1,154 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// From redis-server to a node and back, with values of every type: by one REPLICAOF, or by the data folder.
+final class MigrationIT {
+    /// In each line `#` is a number that grows, and `%` one of three. Several of them leave the outcome to chance or to
+    /// the clock, which a replica must not ask again.
+    private static final List<String> WRITES = """
+            SET text% # EX 100000
+            INCRBYFLOAT fraction 0.25
+            RPUSH list% a# b# c#
+            BLMOVE list% moved LEFT RIGHT 0
+            SADD set% a# b# c# #
+            SPOP set% 2
+            SADD numbers #
+            HSET hash% field# #
+            HINCRBYFLOAT hash% sum 0.5
+            ZADD zset% # a# 0.5 b#
+            BZPOPMIN zset% 0
+            EXPIRE zset% 100000
+            XADD stream MAXLEN ~ 150 * field #
+            XREADGROUP GROUP group reader% STREAMS stream >
+            SETBIT bits # 1
+            GEOADD places 1% 4% place#
+            EVAL redis.call('set','time',redis.call('time')[2]) 0
+            """.lines().toList();
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private int round;
+
+    private static void prepare(Server server) {
+        try (Wire client = server.wire()) {
+            client.say("XGROUP", "CREATE", "stream", "group", "0", "MKSTREAM");
+            client.say(
+                    "FUNCTION",
+                    "LOAD",
+                    "#!lua name=library\nredis.register_function('seven', function() return 7 end)");
+        }
+    }
+
+    private void write(Server server, int rounds) {
+        try (Wire client = server.wire()) {
+            for (int i = 0; i < rounds; i++, round++) {
+                for (String line : WRITES) {
+                    client.send(line.replace("#", "" + round)
+                            .replace("%", "" + round % 3)
+                            .split(" ", -1));
+                }
+                for (String line : WRITES) {
+                    assertThat(client.readText()).as(line).doesNotStartWith("-");
+                }
+            }
+        }
+    }
+
+    /// The digest knows nothing of groups and functions.
+    private static List<String> content(Server server) {
+        try (Wire client = server.wire()) {
+            return List.of(server.digest(), client.say("XPENDING", "stream", "group"), client.say("FUNCTION", "LIST"));
+        }
+    }
+
+    private Server start(Program program, String name) throws IOException {
+        return program.start(folder, name, "--repl-backlog-size", "16mb", "--repl-ping-replica-period", "3600");
+    }
+
+    @Test
+    void each_server_of_a_mixed_chain_is_promoted_in_turn_and_nobody_needs_a_second_copy() throws IOException {
+        try (Server a = start(Program.REDIS, "a");
+                Server b = start(Program.NODE, "b");
+                Server c = start(Program.REDIS, "c");
+                Server d = start(Program.NODE, "d")) {
+            List<Server> chain = new ArrayList<>(List.of(a, b, c, d));
+            prepare(a);
+            for (int i = 1; i < chain.size(); i++) {
+                chain.get(i).follow(chain.get(i - 1));
+                write(a, 100);
+                chain.get(i).awaitSyncedWith(a);
+            }
+
+            for (int i = 0; i < chain.size(); i++) {
+                promoteSecond(chain);
+            }
+
+            assertThat(chain).map(server -> server.info("sync_full")).containsExactly("1", "1", "1", "0");
+        }
+    }
+
+    /// The old master goes to the end of the chain.
+    private void promoteSecond(List<Server> chain) {
+        Server old = chain.removeFirst();
+        Server master = chain.getFirst();
+        try (Wire client = master.wire()) {
+            client.say("REPLICAOF", "NO", "ONE");
+        }
+        write(master, 50);
+        chain.getLast().awaitSyncedWith(master);
+        old.follow(chain.getLast());
+        chain.add(old);
+        write(master, 50);
+        for (Server replica : chain.subList(1, chain.size())) {
+            replica.awaitSyncedWith(master);
+            assertThat(content(replica)).isEqualTo(content(master));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lru", "lfu"})
+    void each_goes_on_with_the_folder_of_the_other_and_knows_how_keys_were_used(String policy) throws IOException {
+        String measure = policy.equals("lru") ? "IDLETIME" : "FREQ";
+        List<String> left = List.of();
+        for (Program program : List.of(Program.REDIS, Program.NODE, Program.REDIS)) {
+            try (Server server = program.start(
+                            folder, "data", "--maxmemory-policy", "allkeys-" + policy, "--lfu-decay-time", "0");
+                    Wire client = server.wire()) {
+                if (left.isEmpty()) {
+                    prepare(server);
+                    addUsedKeys(client, measure);
+                } else {
+                    assertThat(content(server)).isEqualTo(left);
+                }
+                for (String key : List.of("short", "long", "many")) {
+                    // Each server rounds to seconds, and the keys grow older while the test runs.
+                    assertThat(Integer.parseInt(client.say("OBJECT", measure, key)))
+                            .as("%s in %s", key, program)
+                            .isBetween(190, 900);
+                }
+                write(server, 200);
+                left = content(server);
+                server.shutDown();
+            }
+        }
+    }
+
+    private static void addUsedKeys(Wire client, String measure) {
+        client.say("MSET", "short", "x", "long", "x".repeat(100_000));
+        client.say("RPUSH", "many", "a", "b");
+        String script = "for _, k in ipairs(KEYS) do redis.call('restore', k, 0, redis.call('dump', k), 'replace',"
+                + " ARGV[1], 200) end";
+        client.say("EVAL", script, "3", "short", "long", "many", measure);
+    }
+}
