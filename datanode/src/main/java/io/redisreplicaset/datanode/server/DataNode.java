@@ -222,6 +222,7 @@ final class DataNode {
     /// @return the exit code
     int run() {
         Signals.handle(shutdown::signalled);
+        Signals.onAbort(() -> AbortReport.writeAndHalt(log, exit));
         if (settings.isOn(Directives.EXIT_WHEN_STDIN_CLOSES)) {
             StdinWatch.start(() -> shutdown.signalled("SIGTERM"));
         }

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.server;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
 
-/// SIGTERM and SIGINT come here instead of ending the process.
+/// Signals come here instead of ending the process.
 ///
 /// By reflection: the one class that can do this is exported by the module jdk.unsupported, and the compiler warns of
 /// it without a way to be told that it is meant.
@@ -12,6 +12,14 @@ final class Signals {
 
     /// @param taker hears `SIGTERM` or `SIGINT`, on a thread of its own
     static void handle(Consumer<String> taker) {
+        handle(taker, "TERM", "INT");
+    }
+
+    static void onAbort(Runnable action) {
+        handle(_ -> action.run(), "ABRT");
+    }
+
+    private static void handle(Consumer<String> taker, String... names) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
@@ -20,7 +28,7 @@ final class Signals {
                         taker.accept(arguments[0].toString());
                         return null;
                     });
-            for (String name : new String[] {"TERM", "INT"}) {
+            for (String name : names) {
                 signal.getMethod("handle", signal, handler)
                         .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
             }

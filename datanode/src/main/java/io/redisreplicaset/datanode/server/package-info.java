@@ -20,6 +20,7 @@
 /// | the process | duty |
 /// |---|---|
 /// | `Signals`, `StdinWatch`, `Exit` | SIGTERM and SIGINT; ends the node with its supervisor; the way out |
+/// | `AbortReport` | SIGABRT: where the threads were |
 /// | `SystemClock`, `SystemMemory` | the machine's clocks; what memory there is for this process |
 /// | `OomScore` | `oom-score-adj` |
 ///
