@@ -97,7 +97,7 @@ public final class Engine implements NodeControl {
                 || parts.circumstances().gate().isClosed(core.clock().nanos());
         this.expiry = new Expiry(core, leavesData);
         this.sweeps = new ExpirySweeps(core, expiry);
-        this.eviction = new Eviction(core, leavesData);
+        this.eviction = new Eviction(core, leavesData, parts, pause);
         this.clientEviction = new ClientEviction(core, this::remove);
         this.admission = new Admission(parts.circumstances(), core, eviction::makeRoom);
         Node node = new EngineNode(core, commands, parts, this, this::scripts);
@@ -292,6 +292,10 @@ public final class Engine implements NodeControl {
                 || pause.isPausedByClient(core.clock().unixMillis());
     }
 
+    public boolean isInScript() {
+        return dispatcher.isMeanwhile();
+    }
+
     /// Begins to run what has come from upstream at once.
     public void beginUpstreamBurst() {
         turn.begin();
@@ -413,9 +417,9 @@ public final class Engine implements NodeControl {
         return parked.endWait(client, isError);
     }
 
-    /// Holds writes back until the process ends, or the end is taken back.
-    public void holdWritesForShutdown(boolean wanted) {
-        pause.holdWrites(wanted);
+    /// Holds writes back, or ends the hold of this reason.
+    public void holdWrites(WriteHold why, boolean wanted) {
+        pause.holdWrites(why, wanted);
     }
 
     @Override

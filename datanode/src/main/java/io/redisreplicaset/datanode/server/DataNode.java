@@ -35,6 +35,7 @@ import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.InfoSource;
 import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.WriteHold;
 import io.redisreplicaset.datanode.engine.aof.AofAtStart;
 import io.redisreplicaset.datanode.engine.aof.AppendOnlyFile;
 import io.redisreplicaset.datanode.engine.replication.Replication;
@@ -231,7 +232,7 @@ final class DataNode {
 
     private ShutdownParties parties() {
         return new ShutdownParties(
-                wanted -> engine().holdWritesForShutdown(wanted),
+                wanted -> engine().holdWrites(WriteHold.SHUTDOWN, wanted),
                 replication,
                 membership.<ShutdownParties.Member>map(Membership::member).orElse(ShutdownParties.Member.NONE),
                 membership.<ShutdownParties.Passages>map(Membership::masterPort).orElse(ShutdownParties.Passages.NONE));
@@ -246,6 +247,7 @@ final class DataNode {
     /// @return the exit code
     int run() {
         Signals.handle(shutdown::signalled);
+        Signals.onAbort(() -> AbortReport.writeAndHalt(log, exit));
         if (settings.isOn(Directives.EXIT_WHEN_STDIN_CLOSES)) {
             StdinWatch.start(() -> shutdown.signalled("SIGTERM"));
         }

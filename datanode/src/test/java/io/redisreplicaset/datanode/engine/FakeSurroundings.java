@@ -75,6 +75,11 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public boolean takesSnapshot() {
+            return core.loadProgress().isUnderWay();
+        }
+
+        @Override
         public boolean isReplica() {
             return isReplica;
         }
@@ -169,6 +174,17 @@ public final class FakeSurroundings {
         @Override
         public void promote() {
             asked.add("promote");
+        }
+
+        @Override
+        public void failover(Invocation invocation) {
+            asked.add("failover");
+            invocation.reply().ok();
+        }
+
+        @Override
+        public boolean isFailingOver() {
+            return false;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
@@ -45,6 +46,14 @@ public final class SnapshotWalks implements EnginePart {
         void written(SharedSnapshotFile file);
 
         void failed(SnapshotFailure why);
+
+        /// All keys were deleted: a snapshot that is being written may be of no use any more.
+        default void dataWasFlushed() {}
+
+        /// Whether it still sends a snapshot that tools take for a save in progress, as in Redis's diskless sync.
+        default boolean isSending() {
+            return false;
+        }
     }
 
     /// Somebody who has a walk of its own, with its own format and file.
@@ -202,6 +211,10 @@ public final class SnapshotWalks implements EnginePart {
         long usedBytes = core.keyspace().memory().usedBytes();
         SnapshotAux.write(writer, facts, core.clock().unixMillis(), usedBytes);
         core.functions().write(writer);
+        if (EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY)).goesByUse()) {
+            core.keyspace().access().now(core.clock().unixMillis());
+            writer.tellsUses(core.keyspace().access().stopped());
+        }
         return writer;
     }
 
@@ -271,6 +284,10 @@ public final class SnapshotWalks implements EnginePart {
         if (present != null && user.equals(present.soleUser)) {
             end(present);
         }
+    }
+
+    void dataWasFlushed() {
+        users.forEach(User::dataWasFlushed);
     }
 
     /// Ends the walk at once; all whom it serves hear it.
@@ -368,6 +385,10 @@ public final class SnapshotWalks implements EnginePart {
     /// @param heldBytes memory that only the snapshot needs
     record Progress(long keysWritten, long keys, long heldBytes) {
         static final Progress NONE = new Progress(0, 0, 0);
+    }
+
+    boolean isSending() {
+        return users.stream().anyMatch(User::isSending);
     }
 
     /// What the last snapshot has cost, or the present one so far.
