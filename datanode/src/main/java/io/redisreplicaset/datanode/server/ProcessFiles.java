@@ -23,7 +23,8 @@ record ProcessFiles(Path folder, Path pidFile) {
         }
         // Later changes of the working folder, or of nothing at all, must not move the data.
         settings.set(Directives.DIR, folder.toString());
-        return new ProcessFiles(folder, Path.of(settings.get(Directives.PID_FILE)));
+        String pidFile = settings.get(Directives.PID_FILE);
+        return new ProcessFiles(folder, pidFile.isEmpty() ? Path.of("") : folder.resolve(pidFile));
     }
 
     /// As in Redis, a pid file that can't be written keeps no data from being served.
