@@ -105,6 +105,7 @@ final class ArchitectureTest {
     private static final Map<String, Set<String>> ENGINE_MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             row("engine"),
             row("engine.snapshot", "engine"),
+            row("engine.aof", "engine", "engine.snapshot"),
             row("engine.replicas", "engine", "engine.snapshot"),
             row("engine.upstream", "engine", "engine.snapshot"),
             row("engine.shutdown", "engine", "engine.snapshot"),
@@ -135,6 +136,7 @@ final class ArchitectureTest {
         "replication",
         "membership",
         "sentinel",
+        "persistence.aof",
         "persistence.rdb"
     };
 

@@ -21,6 +21,11 @@ public interface ReplicationControl {
     /// Becomes a master: REPLICAOF NO ONE.
     void promote();
 
+    /// FAILOVER: begins to change places with a replica, or gives that up.
+    void failover(Invocation invocation);
+
+    boolean isFailingOver();
+
     /// PSYNC and SYNC: the connection becomes a replica's, or hears why not.
     void sync(Invocation invocation);
 
@@ -33,6 +38,9 @@ public interface ReplicationControl {
 
     /// Replicas that have acked `offset`.
     int replicasAt(long offset);
+
+    /// Replicas whose append-only file is fsynced up to `offset`.
+    int replicasSyncedTo(long offset);
 
     /// Asks all replicas to ack soon.
     void requestAcks();

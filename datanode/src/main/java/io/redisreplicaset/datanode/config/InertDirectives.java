@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Directives that are read so that a `redis.conf` written for Redis 7.0 loads, and that change nothing in this
-/// release: what they tune is not there (a cluster, the append-only file, TLS), or it is done in any case.
+/// release: what they tune is not there (a cluster, TLS), or it is done in any case.
 ///
-/// Where another value than the default would be a promise that is not kept, as `appendonly yes`, it is refused.
+/// Where another value than the default would be a promise that is not kept, as `cluster-enabled yes`, it is refused.
 final class InertDirectives {
     private static final long INT_MAX = Integer.MAX_VALUE;
     private static final long MB = 1024 * 1024;
@@ -15,7 +15,6 @@ final class InertDirectives {
 
     private InertDirectives() {
         process();
-        appendOnlyFile();
         inAnyCase();
         defragmentation();
         cluster();
@@ -41,7 +40,6 @@ final class InertDirectives {
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(
                 "always-show-logo", null, new ValueType.YesNo(), false, Directive.Change.START, false, false));
-        choice("propagation-error-behavior", "ignore", "ignore", "panic", "panic-on-replicas");
         yesNo("replica-ignore-disk-write-errors", false);
         choice("syslog-enabled", "no", "no");
         text("syslog-ident", "redis");
@@ -51,24 +49,7 @@ final class InertDirectives {
         text("aof_rewrite_cpulist", "");
         text("bgsave_cpulist", "");
         text("ignore-warnings", "");
-        choice("sanitize-dump-payload", "no", "no", "yes", "clients");
         whole("socket-mark-id", 0, 0, 0);
-    }
-
-    private void appendOnlyFile() {
-        choice("appendonly", "no", "no");
-        text("appendfilename", "appendonly.aof");
-        text("appenddirname", "appendonlydir");
-        choice("appendfsync", "everysec", "everysec", "always", "no");
-        yesNo("no-appendfsync-on-rewrite", false);
-        whole("auto-aof-rewrite-percentage", 100, 0, INT_MAX);
-        add("auto-aof-rewrite-min-size", null, new ValueType.Memory(0, Long.MAX_VALUE), 64 * MB);
-        yesNo("aof-load-truncated", true);
-        yesNo("aof-use-rdb-preamble", true);
-        yesNo("aof-timestamp-enabled", false);
-        yesNo("aof-rewrite-incremental-fsync", true);
-        yesNo("aof-disable-auto-gc", false);
-        yesNo("rdb-del-sync-files", false);
     }
 
     /// Whoever says yes to these has what he wants: tables grow and shrink by and by, holes between the data are
@@ -81,7 +62,9 @@ final class InertDirectives {
         granted("lazyfree-lazy-server-del", null, false);
         granted("lazyfree-lazy-user-flush", null, false);
         granted("replica-lazy-flush", "slave-lazy-flush", false);
-        add("replica-ignore-maxmemory", "slave-ignore-maxmemory", new ValueType.Choice(List.of("yes")), "yes");
+        // Every payload and every snapshot is checked in depth.
+        ValueType<String> checks = new ValueType.Choice(List.of("no", "yes", "clients"));
+        all.add(new Directive<>("sanitize-dump-payload", null, checks, "no", Directive.Change.LIVE, false, true));
     }
 
     private void defragmentation() {

@@ -26,6 +26,7 @@
 /// | the process | duty |
 /// |---|---|
 /// | `Signals`, `StdinWatch`, `Exit` | SIGTERM and SIGINT; ends the node with its supervisor; the way out |
+/// | `AbortReport` | SIGABRT: where the threads were |
 /// | `SystemClock`, `SystemMemory` | the machine's clocks; what memory there is for this process |
 /// | `Daemon` | `daemonize` |
 /// | `OomScore` | `oom-score-adj` |
@@ -36,6 +37,7 @@
 /// | `NodeView`, `NodeMetrics` | what was published last; the same as metrics |
 /// | `ServerLines` | what INFO tells of the process |
 /// | `LogWriter`, `StackTraceText` | the log; a stack trace in it |
+/// | `NodeHistory` | what the append-only file and the history know of each other |
 @NullMarked
 package io.redisreplicaset.datanode.server;
 

@@ -75,6 +75,11 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public boolean takesSnapshot() {
+            return core.loadProgress().isUnderWay();
+        }
+
+        @Override
         public boolean isReplica() {
             return isReplica;
         }
@@ -172,6 +177,17 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public void failover(Invocation invocation) {
+            asked.add("failover");
+            invocation.reply().ok();
+        }
+
+        @Override
+        public boolean isFailingOver() {
+            return false;
+        }
+
+        @Override
         public void sync(Invocation invocation) {
             asked.add("sync");
             invocation.client().kind(Client.Kind.REPLICA);
@@ -190,6 +206,11 @@ public final class FakeSurroundings {
         @Override
         public long offset() {
             return core.stream().offset();
+        }
+
+        @Override
+        public int replicasSyncedTo(long offset) {
+            return 0;
         }
 
         @Override

@@ -4,15 +4,19 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.persistence.disk.WalkWorker;
+import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +37,28 @@ public final class SnapshotWalks implements EnginePart {
         /// @return whether it takes part; it hears how that ends
         boolean joins(SharedSnapshotFile file);
 
+        /// Whether nobody has asked for the snapshot in which it takes part.
+        default boolean isUnasked() {
+            return false;
+        }
+
         /// All of it is written. Whether it was also kept, the file tells.
         void written(SharedSnapshotFile file);
+
+        void failed(SnapshotFailure why);
+
+        /// All keys were deleted: a snapshot that is being written may be of no use any more.
+        default void dataWasFlushed() {}
+
+        /// Whether it still sends a snapshot that tools take for a save in progress, as in Redis's diskless sync.
+        default boolean isSending() {
+            return false;
+        }
+    }
+
+    /// Somebody who has a walk of its own, with its own format and file.
+    public interface SoleUser {
+        void written();
 
         void failed(SnapshotFailure why);
     }
@@ -59,7 +83,7 @@ public final class SnapshotWalks implements EnginePart {
     /// What is known of the walk that goes on.
     private static final class Running {
         final SnapshotWalk walk;
-        final SharedSnapshotFile file;
+        final @Nullable SharedSnapshotFile file;
         final List<User> users;
         final SnapshotPatience patience;
         final long keys;
@@ -67,12 +91,16 @@ public final class SnapshotWalks implements EnginePart {
         long heldBytes;
         boolean isHurried;
 
+        /// In the place of `file` and `users`.
+        @Nullable
+        SoleUser soleUser;
+
         /// Not as long as all threads that may walk are busy with walks that were given up.
         boolean hasThread;
 
         Running(
                 SnapshotWalk walk,
-                SharedSnapshotFile file,
+                @Nullable SharedSnapshotFile file,
                 List<User> users,
                 SnapshotPatience patience,
                 long keys,
@@ -132,16 +160,39 @@ public final class SnapshotWalks implements EnginePart {
                 joined.add(user);
             }
         }
-        RdbWriter writer = writer(core, facts);
+        start(walk(writer(core, facts), file, file, joined));
+    }
+
+    /// Begins a walk over this instant for one user alone, between two commands. None goes on.
+    public void beginFor(SoleUser user, KeyWriter writer, SnapshotTarget target) {
+        Running begun = walk(writer, target, null, new ArrayList<>());
+        begun.soleUser = user;
+        start(begun);
+    }
+
+    /// Whether a walk goes on that somebody has asked for: the short one behind FLUSHALL is none.
+    public boolean isTaken() {
+        return running != null
+                && (running.soleUser != null || !running.users.stream().allMatch(User::isUnasked));
+    }
+
+    /// Whether the walk that goes on writes a snapshot to be saved or sent.
+    boolean isShared() {
+        return running != null && running.soleUser == null;
+    }
+
+    private Running walk(
+            KeyWriter writer, SnapshotTarget target, @Nullable SharedSnapshotFile file, List<User> joined) {
+        core.stats().walks++;
         long budgetBytes = budget.getAsLong();
         KeyspaceReader keyspace = new KeyspaceReader(memory.beginSnapshot(budgetBytes));
-        SnapshotWalk walk = new SnapshotWalk(keyspace, writer, file, worker, () -> owner.execute(this::settle));
+        SnapshotWalk walk = new SnapshotWalk(keyspace, writer, target, worker, () -> owner.execute(this::settle));
         SnapshotPatience patience = new SnapshotPatience(core.clock().nanos());
         Running begun =
                 new Running(walk, file, joined, patience, core.keyspace().size(), budgetBytes);
         running = begun;
         walk.keyDelay(keyDelayNanos());
-        start(begun);
+        return begun;
     }
 
     /// To be tried again and again: flushes in quick succession each leave a walk behind that has yet to notice.
@@ -152,7 +203,7 @@ public final class SnapshotWalks implements EnginePart {
     }
 
     /// A writer that has written the head, with all that a snapshot tells of its instant beside the data.
-    static RdbWriter writer(EngineCore core, SnapshotFacts facts) {
+    public static RdbWriter writer(EngineCore core, SnapshotFacts facts) {
         Settings settings = core.settings();
         RdbWriter writer =
                 new RdbWriter(settings.isOn(Directives.RDB_COMPRESSION), settings.isOn(Directives.RDB_CHECKSUM));
@@ -160,6 +211,10 @@ public final class SnapshotWalks implements EnginePart {
         long usedBytes = core.keyspace().memory().usedBytes();
         SnapshotAux.write(writer, facts, core.clock().unixMillis(), usedBytes);
         core.functions().write(writer);
+        if (EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY)).goesByUse()) {
+            core.keyspace().access().now(core.clock().unixMillis());
+            writer.tellsUses(core.keyspace().access().stopped());
+        }
         return writer;
     }
 
@@ -192,7 +247,12 @@ public final class SnapshotWalks implements EnginePart {
 
     private void tell(Running ended) {
         switch (ended.walk.end()) {
-            case SnapshotWalk.End.Whole() -> ended.users.forEach(user -> user.written(ended.file));
+            case SnapshotWalk.End.Whole() -> {
+                ended.users.forEach(user -> user.written(Objects.requireNonNull(ended.file)));
+                if (ended.soleUser != null) {
+                    ended.soleUser.written();
+                }
+            }
             case SnapshotWalk.End.Ended() -> {
                 restsUntilNanos = core.clock().nanos() + REST_NANOS;
                 tell(ended, SnapshotFailure.NO_MEMORY);
@@ -205,6 +265,9 @@ public final class SnapshotWalks implements EnginePart {
 
     private static void tell(Running ended, SnapshotFailure why) {
         ended.users.forEach(user -> user.failed(why));
+        if (ended.soleUser != null) {
+            ended.soleUser.failed(why);
+        }
     }
 
     /// One of those whom the walk serves needs it no more. Without any it ends.
@@ -213,6 +276,18 @@ public final class SnapshotWalks implements EnginePart {
         if (present != null && present.users.remove(user) && present.users.isEmpty()) {
             end(present);
         }
+    }
+
+    /// Ends the walk of this user, if it goes on.
+    public void leave(SoleUser user) {
+        Running present = running;
+        if (present != null && user.equals(present.soleUser)) {
+            end(present);
+        }
+    }
+
+    void dataWasFlushed() {
+        users.forEach(User::dataWasFlushed);
     }
 
     /// Ends the walk at once; all whom it serves hear it.
@@ -231,7 +306,9 @@ public final class SnapshotWalks implements EnginePart {
     /// The file goes as soon as the second thread notices.
     private void end(Running present) {
         running = null;
-        present.file.keepNot();
+        if (present.file != null) {
+            present.file.keepNot();
+        }
         present.walk.cancel();
         endMemory(present);
     }
@@ -239,7 +316,7 @@ public final class SnapshotWalks implements EnginePart {
     /// Comes back when no walk goes on. The loop stands still meanwhile, and so do the data.
     ///
     /// @throws IOException the waiting was interrupted
-    void awaitEnd() throws IOException {
+    public void awaitEnd() throws IOException {
         for (Running present = running; present != null; present = running) {
             start(present);
             // All others wait for it.
@@ -310,8 +387,12 @@ public final class SnapshotWalks implements EnginePart {
         static final Progress NONE = new Progress(0, 0, 0);
     }
 
+    boolean isSending() {
+        return users.stream().anyMatch(User::isSending);
+    }
+
     /// What the last snapshot has cost, or the present one so far.
-    long lastHeldBytes() {
+    public long lastHeldBytes() {
         return lastHeldBytes;
     }
 

@@ -132,6 +132,11 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     }
 
     @Override
+    public boolean isUnasked() {
+        return saving != null && saving.isBehindFlush;
+    }
+
+    @Override
     public void written(SharedSnapshotFile file) {
         IOException refusal = file.refusal();
         if (refusal != null) {
@@ -181,6 +186,7 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     @Override
     public void allRemoved() {
         cancelBackground("the data was flushed");
+        walks.dataWasFlushed();
         if (!core.settings().get(Directives.SAVE).isEmpty()) {
             // What was flushed must not come back after a crash: this does not wait for a save point.
             isBehindFlush = !isScheduled;
@@ -221,7 +227,9 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
 
     @Override
     public String trouble() {
-        return status.trouble();
+        return core.journal().trouble().isEmpty()
+                ? status.trouble()
+                : core.journal().trouble();
     }
 
     /// Whether the data is worth a save at the end of the process.

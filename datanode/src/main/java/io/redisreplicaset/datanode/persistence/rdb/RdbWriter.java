@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import io.redisreplicaset.datanode.keyspace.AccessClock;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// The version is 10 and the types are the plain ones, which every peer since Redis 7.0 loads; but where fields of a
 /// hash expire it is 12, which Redis knows since 7.4, and an older one refuses.
-public final class RdbWriter {
+public final class RdbWriter implements KeyWriter {
     /// Of the format, as every peer since Redis 7.0 reads it.
     public static final int VERSION = 10;
 
@@ -25,6 +26,7 @@ public final class RdbWriter {
     private int version = VERSION;
     private int database = NO_DATABASE;
     private @Nullable ValueRest rest;
+    private @Nullable AccessClock uses;
 
     /// What of the buffer is in the checksum.
     private int summedTo;
@@ -37,15 +39,18 @@ public final class RdbWriter {
     }
 
     /// What was written and not yet drained: the first [#size] bytes.
+    @Override
     public byte[] buffer() {
         return out.buffer();
     }
 
+    @Override
     public int size() {
         return out.size();
     }
 
     /// The buffer's content was taken.
+    @Override
     public void drained() {
         sum();
         out.clear();
@@ -67,6 +72,11 @@ public final class RdbWriter {
         return hasFieldTimes ? VERSION_WITH_FIELD_TIMES : VERSION;
     }
 
+    /// Each key is to tell how long ago or how often it was used, so that eviction goes on where it was.
+    public void tellsUses(AccessClock clock) {
+        uses = clock;
+    }
+
     /// A fact about the snapshot.
     public void aux(String name, String value) {
         out.oneByte(RdbOpcode.AUX);
@@ -80,11 +90,13 @@ public final class RdbWriter {
     }
 
     /// A library of functions.
+    @Override
     public void library(byte[] source) {
         LibraryRecord.write(out, source);
     }
 
     /// The next entry is of this database. All of its entries come one after the other.
+    @Override
     public void database(int index, long keys, long expiring) {
         if (index == database) {
             return;
@@ -100,6 +112,7 @@ public final class RdbWriter {
     /// Writes a key with its value, or the beginning of one that is long: then [#hasRest].
     ///
     /// @param key as it is or was; it must stay so until there is no rest
+    @Override
     public void entry(StoredKey key) {
         if (rest != null || database == NO_DATABASE) {
             throw new IllegalStateException(
@@ -112,6 +125,9 @@ public final class RdbWriter {
             out.oneByte(RdbOpcode.EXPIRE_MILLIS);
             out.fixed8(key.expireAtMillis());
         }
+        if (uses != null) {
+            use(uses, key.accessClock());
+        }
         out.oneByte(ValueFormats.typeOf(key).number());
         int length = key.length();
         byte[] name = out.scratch(length);
@@ -120,18 +136,31 @@ public final class RdbWriter {
         rest = ValueFormats.write(key, out);
     }
 
+    private void use(AccessClock clock, int noted) {
+        if (clock.countsUses()) {
+            out.oneByte(RdbOpcode.FREQUENCY);
+            out.oneByte(clock.frequency(noted));
+        } else {
+            out.oneByte(RdbOpcode.IDLE);
+            out.length(clock.idleSeconds(noted));
+        }
+    }
+
     /// Whether the last entry is not written to its end: nothing else may be written before.
+    @Override
     public boolean hasRest() {
         return rest != null;
     }
 
     /// Writes about so much more of the last entry.
+    @Override
     public void writeRest(int maxBytes) {
         if (rest != null && rest.write(out, maxBytes)) {
             rest = null;
         }
     }
 
+    @Override
     public void end() {
         if (rest != null) {
             throw new IllegalStateException("the end inside of an entry");
