@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /// Which replica is promoted: by the lowest priority, then the highest offset, then the lowest run id.
 ///
 /// Some come last whatever they say of themselves: one that was promoted in vain before, which would win every
-/// attempt again; one that loads, and would refuse; and one that follows nobody of the group, whose offset counts another history.
+/// attempt again; one that loads, and would refuse; and one that follows nobody of the group, whose offset counts
+/// another history.
 final class ReplicaChoice {
     private static final long MAX_REPORT_AGE_MILLIS = 5000;
 

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;

@@ -79,7 +79,7 @@ final class SentinelIT {
     @Test
     void a_sentinel_has_users_and_leaves_the_data_in_its_folder_alone() throws IOException {
         Path snapshot = Files.writeString(folder.resolve("dump.rdb"), "of a server");
-        Server sentinel = sentinel("sentinel.conf", "user app on >secret +sentinel|masters\n");
+        Server sentinel = sentinel("sentinel.conf", "appendonly yes\nuser app on >secret +sentinel|masters\n");
 
         try (Wire wire = sentinel.wire()) {
             assertThat(wire.say("SENTINEL", "MASTERS")).contains("NOAUTH");
@@ -94,5 +94,6 @@ final class SentinelIT {
         }
 
         assertThat(snapshot).hasContent("of a server");
+        assertThat(folder.resolve("appendonlydir")).doesNotExist();
     }
 }
