@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /// What is known of the saves so far, and whether the next one is due. Pure: time is an argument.
 final class SnapshotStatus {
-    /// After a failure the next try waits at least so long, even if a save point is due.
-    private static final long RETRY_NANOS = 5_000_000_000L;
+    /// After a failure the next try waits at least so long, even if a save point is due. Redis waits five to six
+    /// seconds, and its Sentinel tests send a BGSAVE after five.
+    private static final long RETRY_NANOS = 5_900_000_000L;
 
     private static final long NANOS_A_SECOND = 1_000_000_000L;
     private static final int NEVER = -1;

@@ -118,10 +118,10 @@ final class SnapshotsTest {
         assertThat(disk.info()).contains("rdb_last_bgsave_status:err", "rdb_changes_since_last_save:1");
         assertThat(node.logged.toString()).contains("No space left on device").contains("Background saving error");
         assertThat(disk.snapshots.failedToSave()).isTrue();
-        node.clock.advanceMillis(4000);
+        node.clock.advanceMillis(5500);
         disk.tick();
         assertThat(disk.info()).contains("rdb_saves:2");
-        node.clock.advanceMillis(2000);
+        node.clock.advanceMillis(500);
         disk.tick();
         disk.turns(5);
         assertThat(disk.info()).contains("rdb_saves:3", "rdb_last_bgsave_status:ok");
