@@ -177,6 +177,9 @@ final class AofRewrites {
             fail(rewrite, failure.reason());
         } else if (writer.stage() == Stage.WITHOUT_BASE) {
             fail(rewrite, "the changes since its beginning could not be written");
+        } else if (rewrite.isWritten && writer.isStuck()) {
+            // The base can't be listed before the refused write, and may take the very room which that write needs.
+            fail(rewrite, "the disk refuses the changes since its beginning");
         } else if (rewrite.isSplit && rewrite.isWritten && !rewrite.isBeingListed) {
             rewrite.isBeingListed = true;
             lastHeldBytes = walks.lastHeldBytes();

@@ -94,6 +94,11 @@ final class AofWriter {
         return isNew;
     }
 
+    /// Whether the disk has refused a write, behind which all other jobs wait.
+    boolean isStuck() {
+        return stage == Stage.LISTED && !refusal.isEmpty();
+    }
+
     AofFolder folder() {
         return folder;
     }

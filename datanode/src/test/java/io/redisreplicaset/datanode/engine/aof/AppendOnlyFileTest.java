@@ -87,6 +87,29 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void a_rewrite_whose_base_has_filled_the_disk_gives_the_room_back() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+        Path base = folder.resolve("appendonlydir/temp-appendonly.aof.base-2");
+        aof.walker.hangs = true;
+        aof.ask("BGREWRITEAOF");
+        aof.client.send("INCR a");
+        aof.node.clock.advanceMillis(10);
+        aof.file.endOfTurn(aof.node.clock.nanos());
+        aof.walker.hangs = false;
+        aof.walker.run();
+        assertThat(base).exists();
+        aof.volume.refuses = call -> call.equals("write") && Files.exists(base);
+
+        for (int i = 0; i < 5; i++) {
+            aof.pass(1000);
+        }
+
+        assertThat(aof.ask("INCR a")).isEqualTo(":2");
+        aof.pass(1000);
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"2\"");
+    }
+
+    @Test
     void a_file_whose_fsync_has_failed_is_written_anew() {
         AofNode aof = AofNode.alone(folder, "appendfsync everysec");
         aof.client.send("INCR a");
