@@ -75,7 +75,7 @@ public final class EngineCore {
                         settings.whole(Directives.DATABASES));
         keyspace.access().now(clock.unixMillis());
         this.stream = new ReplicationStream(allocator, settings.whole(Directives.REPL_BACKLOG_BYTES));
-        this.journal = new Journal(clock, replyGate);
+        this.journal = new Journal(clock, replyGate, clients.requestRoom());
         this.propagation = new Propagation(stream, journal);
         this.memoryUse = new MemoryUse(settings, memory, stream, clients);
         this.outputRoom =

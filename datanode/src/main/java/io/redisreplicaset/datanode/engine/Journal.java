@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
+import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
@@ -18,6 +19,7 @@ public final class Journal {
 
     private final Clock clock;
     private final ReplyGate replies;
+    private final RequestRoom requestRoom;
     private AppendOnlyControl file = AppendOnlyControl.NONE;
 
     // Of the request that is being run.
@@ -32,6 +34,7 @@ public final class Journal {
     private int fileDatabase = NO_DATABASE;
     private long stampedSeconds;
     private long position;
+    private long countedBytes;
 
     // What the file asks for.
     private boolean isOn;
@@ -42,9 +45,10 @@ public final class Journal {
     private long takenBytes;
     private String trouble = "";
 
-    Journal(Clock clock, ReplyGate replies) {
+    Journal(Clock clock, ReplyGate replies, RequestRoom requestRoom) {
         this.clock = clock;
         this.replies = replies;
+        this.requestRoom = requestRoom;
     }
 
     /// Who writes the changes to the disk.
@@ -89,6 +93,7 @@ public final class Journal {
         }
         if (isOn) {
             append(changes > 1 && !separately);
+            recount();
             position++;
             if (isOfClient && (holdsReplies || isCongested())) {
                 replies.awaitJournal(position);
@@ -116,6 +121,12 @@ public final class Journal {
         if (isTransaction) {
             waiting.add(EXEC);
         }
+    }
+
+    /// A change that waits for the disk keeps the room of its request: a small heap has none for it elsewhere.
+    private void recount() {
+        requestRoom.resized(countedBytes, bytes());
+        countedBytes = bytes();
     }
 
     /// Whether the disk is so far behind that further changes have to wait.
@@ -159,12 +170,14 @@ public final class Journal {
         for (byte[] piece : commands) {
             takenBytes -= piece.length;
         }
+        recount();
     }
 
     /// What is not written will never be.
     public void drop() {
         waiting.clear();
         takenBytes = 0;
+        recount();
         beginFile();
     }
 

@@ -144,6 +144,21 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void changes_that_wait_for_the_disk_share_the_heap_of_requests_that_wait() {
+        AofNode aof = AofNode.alone(folder);
+        var room = aof.node.core.clients().requestRoom();
+
+        aof.client.send("SET a " + "x".repeat(10_000));
+        assertThat(room.takenBytes()).isGreaterThan(10_000);
+        aof.settle();
+        assertThat(room.takenBytes()).isZero();
+
+        aof.client.send("SET a dropped");
+        aof.file.dataIsReplaced();
+        assertThat(room.takenBytes()).isZero();
+    }
+
+    @Test
     void what_an_upstream_sends_does_not_pile_up_before_a_full_disk() {
         AofNode aof = AofNode.alone(folder);
         aof.node.core.memoryUse().shares(new MemoryShares(1L << 30, 1 << 20, 1 << 20));
