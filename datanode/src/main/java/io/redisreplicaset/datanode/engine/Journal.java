@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -82,6 +83,11 @@ public final class Journal {
 
     long gatheredBytes() {
         return gathered.bytes();
+    }
+
+    /// The heap that the changes of the running request will take when they are loaded, as one transaction.
+    long replayBytes() {
+        return HeapBudget.ofChanges(changes, gathered.bytes());
     }
 
     /// The request has run.

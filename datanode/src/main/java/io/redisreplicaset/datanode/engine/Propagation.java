@@ -76,9 +76,10 @@ public final class Propagation {
         return streamDatabase;
     }
 
-    /// Bytes of heap that the changes take which are not appended yet, here or on a replica.
+    /// Bytes of heap that the changes take which are not appended yet: here, on a replica, or at the next start.
     long gatheredBytes() {
-        return HeapBudget.ofChanges(changes, gathered.bytes()) + journal.gatheredBytes();
+        return Math.max(
+                HeapBudget.ofChanges(changes, gathered.bytes()) + journal.gatheredBytes(), journal.replayBytes());
     }
 
     /// Gathers what a command wants to be propagated.

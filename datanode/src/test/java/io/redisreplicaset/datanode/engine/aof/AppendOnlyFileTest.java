@@ -176,6 +176,16 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void without_a_history_too_a_script_changes_no_more_than_the_next_start_has_the_heap_for() {
+        AofNode aof = AofNode.alone(folder);
+        aof.node.core.propagation().closedWhile(() -> true);
+        aof.node.core.memoryUse().shares(new MemoryShares(1L << 30, 1 << 20, 1 << 20));
+
+        assertThat(aof.ask("EVAL " + "redis.call('incr','n');".repeat(3000) + " 0"))
+                .startsWith("-OOM one script or transaction changes more");
+    }
+
+    @Test
     void a_file_that_has_grown_is_rewritten_and_a_failed_rewrite_stops_no_write() {
         AofNode aof = AofNode.alone(folder, "auto-aof-rewrite-min-size 1kb");
         aof.ask("SET a " + "x".repeat(2000));
