@@ -170,7 +170,8 @@ final class ScriptRun implements ScriptHost {
 
     @Override
     public void replicates(boolean toReplicas, boolean toFile) {
-        // What a member loads from its file must be what its history says.
-        core.propagation().keepsQuiet(!toReplicas, in.node().membership().isMember() ? !toReplicas : !toFile);
+        // A member's file has every change, as its snapshots do: a later command may fail at the start without one.
+        core.propagation()
+                .keepsQuiet(!toReplicas, !toFile && !in.node().membership().isMember());
     }
 }

@@ -117,6 +117,18 @@ final class AofAtStartTest {
     }
 
     @Test
+    void a_member_starts_although_a_write_rests_on_what_a_script_did_not_replicate() {
+        AofNode first = AofNode.member(folder);
+        first.node.surroundings.isMember = true;
+        first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
+        assertThat(first.ask("RENAME quiet a")).isEqualTo("+OK");
+
+        AofNode again = AofNode.member(folder);
+
+        assertThat(again.ask("GET a")).as(again.log()).isEqualTo("\"1\"");
+    }
+
+    @Test
     void a_key_does_not_expire_before_the_last_command_is_loaded() {
         AofNode first = AofNode.alone(folder);
         first.ask("SET a 1 PX 1000");
