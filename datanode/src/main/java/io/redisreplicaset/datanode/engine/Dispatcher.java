@@ -27,6 +27,7 @@ final class Dispatcher {
 
     private final Node node;
     private final CommandLookup lookup;
+    private final CommandFailures failures;
     private final Expiry expiry;
     private final Admission admission;
     private final Propagation propagation;
@@ -58,9 +59,6 @@ final class Dispatcher {
     /// This node wrote the history when that request began, and was deposed while others were served in its middle.
     private boolean isDeposed;
 
-    /// The first that failed since [#takeUnapplied].
-    private @Nullable UnappliedCommand unapplied;
-
     private long nowMillis;
     private long lastNanos;
 
@@ -80,6 +78,7 @@ final class Dispatcher {
             Client nobody) {
         this.node = node;
         this.lookup = new CommandLookup(node);
+        this.failures = new CommandFailures(node);
         this.expiry = expiry;
         this.admission = admission;
         this.propagation = core.propagation();
@@ -130,19 +129,8 @@ final class Dispatcher {
         return lastNanos;
     }
 
-    /// What failed of the history that comes from upstream, since this was last asked; null where nothing did.
-    @Nullable
-    UnappliedCommand takeUnapplied() {
-        UnappliedCommand first = unapplied;
-        unapplied = null;
-        return first;
-    }
-
-    private void noteFailure(Client client, String command, String error) {
-        node.stats().failedWith(error);
-        if (client.isUpstream() && unapplied == null) {
-            unapplied = new UnappliedCommand(command, error);
-        }
+    CommandFailures failures() {
+        return failures;
     }
 
     /// Runs one request, or queues or refuses it.
@@ -183,8 +171,8 @@ final class Dispatcher {
                 commit(client, spec, spoken, replyMark);
             }
         } catch (ErrorReply refused) {
-            noteFailure(client, spec == null ? CommandLookup.nameIn(request) : spec.name(), refused.text());
-            refuse(client, spec, refused, spoken, replyMark);
+            failures.note(client, spec == null ? CommandLookup.nameIn(request) : spec.name(), refused.text());
+            failures.refuse(client, spec, refused, spoken, replyMark);
         }
         if (!isMuted && client.replyMode() != Client.ReplyMode.ON) {
             // It was asked for in this very request, perhaps in the middle of a transaction.
@@ -359,13 +347,13 @@ final class Dispatcher {
             run(handler, in, reply);
         } catch (ErrorReply failed) {
             // What the command met before it failed, such as an expired key, has happened all the same.
-            fail(in, replyMark, failed.text());
+            failures.fail(in, replyMark, failed.text());
         } catch (MemoryRefusedException refused) {
-            fail(in, replyMark, ErrorReply.memoryRefused().text());
+            failures.fail(in, replyMark, ErrorReply.memoryRefused().text());
         } catch (RespOverflowException tooLarge) {
-            fail(in, replyMark, "ERR the reply is too large to be sent");
+            failures.fail(in, replyMark, "ERR the reply is too large to be sent");
             if (tooLarge.wantedBytes() > mostOutputBytes) {
-                cutOff(client);
+                failures.cutOff(client);
             }
         }
         finish(client, spec, request, in);
@@ -380,35 +368,6 @@ final class Dispatcher {
             handler.run(in);
         } finally {
             reply.begin(Integer.MAX_VALUE);
-        }
-    }
-
-    private void cutOff(Client client) {
-        node.control()
-                .log("Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
-                        + " closed for overcoming of output buffer limits.");
-        client.closeAfterReply();
-        client.connection().close();
-    }
-
-    private void fail(Invocation in, int replyMark, String error) {
-        in.spec().stats().failed();
-        noteFailure(in.client(), in.spec().name(), error);
-        in.reply().failBehind(replyMark, error);
-        if (in.changes().areToldByRequest() && !in.client().isUpstream()) {
-            failedHalfway(in, error);
-        }
-    }
-
-    /// A command has changed data and then failed, which no handler may do. Its request would have the replicas do all
-    /// of it: they are not told that, and copy the data as they are here.
-    private void failedHalfway(Invocation in, String error) {
-        in.propagateNothing();
-        if (node.replication().writesHistory()) {
-            node.control()
-                    .log("== CRITICAL == '" + in.spec().name() + "' has failed when it had changed data already: '"
-                            + error + "'. All replicas have to copy the data anew");
-            node.replication().disownHistory();
         }
     }
 
@@ -473,7 +432,7 @@ final class Dispatcher {
             int mark = exec.reply().length();
             ErrorReply denied = node.access().denialOfQueued(client, queued.spec(), queued.request());
             if (denied != null) {
-                noteFailure(client, queued.spec().name(), denied.text());
+                failures.note(client, queued.spec().name(), denied.text());
                 exec.reply().failBehind(mark, denied.text());
                 continue;
             }
@@ -492,28 +451,5 @@ final class Dispatcher {
         // The commands have spoken for themselves.
         exec.propagateNothing();
         node.stats().dirty -= dirty;
-    }
-
-    private void refuse(
-            Client client, @Nullable CommandSpec spec, ErrorReply refused, RespWriter reply, int replyMark) {
-        if (spec != null) {
-            spec.stats().rejected();
-        }
-        if (spec != null && spec.has(CommandFlag.EXECUTES)) {
-            client.transaction(null);
-            node.watches().unwatchAll(client);
-            reply.failBehind(replyMark, "EXECABORT Transaction discarded because of: " + withoutCode(refused.text()));
-            return;
-        }
-        reply.failBehind(replyMark, refused.text());
-        Transaction transaction = client.transaction();
-        if (transaction != null) {
-            transaction.breakIt();
-        }
-    }
-
-    /// The text of an error without `ERR`; another code stays.
-    private static String withoutCode(String error) {
-        return error.startsWith("ERR ") ? error.substring(4) : error;
     }
 }

@@ -6,9 +6,7 @@ import io.redisreplicaset.datanode.command.ClientRegistry;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.Connection;
-import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
-import io.redisreplicaset.datanode.command.MemoryFacts;
 import io.redisreplicaset.datanode.command.MigrationControl;
 import io.redisreplicaset.datanode.command.Node;
 import io.redisreplicaset.datanode.command.NodeControl;
@@ -17,7 +15,6 @@ import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.command.ScriptControl;
 import io.redisreplicaset.datanode.command.SnapshotControl;
-import io.redisreplicaset.datanode.command.Transaction;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.resp.Request;
@@ -31,17 +28,15 @@ import org.jspecify.annotations.Nullable;
 /// The entrance: connections bring clients and requests here, and the event loop its turns.
 ///
 /// Every method is called on the one thread that owns the data.
-public final class Engine implements NodeControl {
+public final class Engine {
     /// Replies that a burst gathers before they go on their way: pipelined requests for large values don't pile up.
     private static final int MAX_GATHERED_BYTES = 1024 * 1024;
 
     private final EngineCore core;
     private final Parts parts;
-    private final Expiry expiry;
     private final ExpirySweeps sweeps;
     private final Eviction eviction;
     private final ClientEviction clientEviction;
-    private final Admission admission;
     private final PauseGate pause = new PauseGate();
     private final ConnectionLimit limit;
     private final Monitors monitors;
@@ -53,11 +48,11 @@ public final class Engine implements NodeControl {
     private final ParkedClients parked;
     private final BlockedClients blocked;
     private final InfoReport info;
+    private final EngineControl control;
     private final MemoryUpkeep upkeep;
     private final TurnTimer turn;
     private final LookAhead lookAhead;
     private long nextTickNanos;
-    private boolean pausesTicks;
     private boolean wantsSample;
 
     /// The parts that are wired to sockets and files.
@@ -95,12 +90,12 @@ public final class Engine implements NodeControl {
                 || core.journal().isReplaying()
                 || pause.isPaused(core.clock().unixMillis())
                 || parts.circumstances().gate().isClosed(core.clock().nanos());
-        this.expiry = new Expiry(core, leavesData);
+        Expiry expiry = new Expiry(core, leavesData);
         this.sweeps = new ExpirySweeps(core, expiry);
         this.eviction = new Eviction(core, leavesData, parts, pause);
         this.clientEviction = new ClientEviction(core, this::remove);
-        this.admission = new Admission(parts.circumstances(), core, eviction::makeRoom);
-        Node node = new EngineNode(core, commands, parts, this, this::scripts);
+        Admission admission = new Admission(parts.circumstances(), core, eviction::makeRoom);
+        Node node = new EngineNode(core, commands, parts, this::control, this::scripts);
         this.dispatcher = new Dispatcher(core, node, expiry, admission, pause, monitors, nobody);
         this.parked = new ParkedClients(core, parts, pause, admission, new ServiceOfParked(), freed);
         this.blocked = new BlockedClients(core, dispatcher, parked, freed);
@@ -109,6 +104,7 @@ public final class Engine implements NodeControl {
                 core,
                 commands,
                 Stream.concat(parts.info().stream(), Stream.of(scripts, expiry)).toList());
+        this.control = new EngineControl(core, parts.process(), dispatcher, pause, parked, blocked, expiry, info);
         this.nextTickNanos = core.clock().nanos();
     }
 
@@ -310,7 +306,7 @@ public final class Engine implements NodeControl {
     public UnappliedCommand runFromUpstream(Client upstream, Request request, RespWriter discarded) {
         dispatcher.run(upstream, request, discarded);
         blocked.serve();
-        return dispatcher.takeUnapplied();
+        return dispatcher.failures().takeUnapplied();
     }
 
     /// Ends the wait of those who wait for replicas: this node has become one itself.
@@ -355,7 +351,7 @@ public final class Engine implements NodeControl {
     }
 
     private void tick(long nowNanos) {
-        if (pausesTicks) {
+        if (control.pausesTicks()) {
             sweeps.rest();
             return;
         }
@@ -399,93 +395,21 @@ public final class Engine implements NodeControl {
         }
     }
 
-    @Override
-    public void runTransaction(Invocation exec, Transaction transaction) {
-        dispatcher.runTransaction(exec, transaction);
-    }
-
-    @Override
-    public void pauseClients(long endMillis, boolean onlyWrites) {
-        pause.pause(endMillis, onlyWrites, core.clock().unixMillis());
-    }
-
-    @Override
-    public boolean unblock(Client client, boolean isError) {
-        if (BlockedClients.isBlocked(client)) {
-            blocked.unblock(client, isError);
-            return true;
-        }
-        return parked.endWait(client, isError);
-    }
-
     /// Holds writes back, or ends the hold of this reason.
     public void holdWrites(WriteHold why, boolean wanted) {
         pause.holdWrites(why, wanted);
     }
 
-    @Override
-    public void resumeClients() {
-        pause.end();
+    public NodeControl control() {
+        return control;
     }
 
-    @Override
-    public void activeExpiry(boolean wanted) {
-        expiry.sweeps(wanted);
-    }
-
-    @Override
-    public void pauseTicks(boolean wanted) {
-        pausesTicks = wanted;
-    }
-
-    @Override
-    public void skipChecksums(boolean wanted) {
-        core.skipsChecksums(wanted);
-    }
-
-    @Override
-    public boolean skipsChecksums() {
-        return core.skipsChecksums();
-    }
-
-    @Override
     public String info(List<String> sections) {
         return info.render(sections);
     }
 
-    @Override
-    public MemoryFacts memory() {
-        return core.memoryUse().facts(core.keyspace());
-    }
-
-    @Override
-    public void shutdown(SaveOnExit save, boolean withoutWaiting, boolean force) {
-        parts.process().shutdown(save, withoutWaiting, force);
-    }
-
-    @Override
-    public boolean abortShutdown() {
-        return parts.process().abortShutdown();
-    }
-
-    @Override
-    public void crash() {
-        parts.process().crash();
-    }
-
-    @Override
-    public void reload(boolean save, boolean flush, boolean merge) {
-        parts.process().reload(save, flush, merge);
-    }
-
-    @Override
     public void log(String line) {
-        core.log().warning(line);
-    }
-
-    @Override
-    public void logVerbose(String line) {
-        core.log().verbose(line);
+        control.log(line);
     }
 
     public Settings settings() {

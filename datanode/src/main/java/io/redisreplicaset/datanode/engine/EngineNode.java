@@ -29,15 +29,15 @@ final class EngineNode implements Node {
     private final EngineCore core;
     private final CommandTable commands;
     private final Engine.Parts parts;
-    private final NodeControl control;
+    private final Supplier<NodeControl> control;
     private final Supplier<ScriptControl> scripts;
 
-    /// @param scripts asked when a command wants them: they need what needs this node
+    /// `control` and `scripts` are made after this node, since they need the dispatcher, which needs this node.
     EngineNode(
             EngineCore core,
             CommandTable commands,
             Engine.Parts parts,
-            NodeControl control,
+            Supplier<NodeControl> control,
             Supplier<ScriptControl> scripts) {
         this.core = core;
         this.commands = commands;
@@ -148,7 +148,7 @@ final class EngineNode implements Node {
 
     @Override
     public NodeControl control() {
-        return control;
+        return control.get();
     }
 
     @Override

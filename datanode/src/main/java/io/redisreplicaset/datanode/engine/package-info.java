@@ -6,7 +6,7 @@
 ///   bytes -> Request ->  Dispatcher -> CommandHandler -> Propagation  ->  ReplyGate -> bytes
 ///                         (may it?)     (keyspace)        (stream)        (quorum?)
 /// ```
-/// One thread, which is also the event loop of all connections, calls everything here; [Engine] is the entrance.
+/// One thread, on whose event loop all clients' sessions run, calls everything here; [Engine] is the entrance.
 /// Nothing in this package opens a socket or a file: what needs one goes through a port that the server wires. A
 /// *turn* is one round of the event loop: requests of all ready connections, then [Engine#endOfTurn].
 ///
@@ -26,10 +26,12 @@
 /// |---|---|
 /// | [Engine] | the entrance: clients, their requests, and the turns |
 /// | `EngineNode` | the parts of the node, as commands reach them |
+/// | `EngineControl` | what commands ask of the engine itself: pauses, INFO, DEBUG, SHUTDOWN |
 /// | [EngineCore] | what all parts share: data, history, clients, settings, clock |
 /// | [EnginePart] | a part that has work to do by the clock and at the end of each turn |
 /// | [Dispatcher] | from a request to its reply |
 /// | `CommandLookup` | which command a request names |
+/// | `CommandFailures` | what follows when a command is refused or fails |
 /// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
 /// | `LookAhead` | fetches the keys of pipelined requests before they run |
 /// | [Admission], [Circumstances], [DataGate] | whether a command may run, as this node is now |
@@ -41,7 +43,7 @@
 /// | [Propagation] | what commands changed, as bytes of the history |
 /// | [Journal] | the same on its way to the append-only file |
 /// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
-/// | [ReplyGate] | holds replies back until a quorum has what they tell of |
+/// | [ReplyGate] | holds replies back until a quorum, or the disk, has what they tell of |
 /// | [OutputRoom] | what replies may take until they have left: who is slowed down, who is closed |
 /// | [SetMembership] | what replication asks and tells the set's membership |
 /// | [GatheredCommands] | the changes of one request, until they are appended to the history |

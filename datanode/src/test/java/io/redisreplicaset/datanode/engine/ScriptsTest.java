@@ -121,7 +121,7 @@ final class ScriptsTest {
         client.send("PEXPIRE over 1");
         node.clock.advanceMillis(2);
         node.clock.nanosALook(1_000_000);
-        node.engine.activeExpiry(false);
+        node.engine.control().activeExpiry(false);
         node.engine.servesMeanwhile(() -> node.engine.holdWrites(WriteHold.SHUTDOWN, true));
 
         eval("redis.call('SADD','a',2) for i=1,1000000 do end redis.call('SUNIONSTORE','all','a','over')");

@@ -17,7 +17,7 @@ final class MemoryCommandsTest {
         client.send("DEBUG POPULATE 1000");
         client.send("SET a 1 EX 100");
 
-        MemoryFacts facts = node.engine.memory();
+        MemoryFacts facts = node.engine.control().memory();
 
         assertThat(facts.overhead() + facts.dataset()).isEqualTo(facts.used());
         assertThat(facts.tables()).isBetween(10_000L, 20_000L);
@@ -44,10 +44,10 @@ final class MemoryCommandsTest {
     @Test
     void a_new_string_has_no_room_to_spare_and_one_that_grows_has_some() {
         client.send("SETRANGE a 100000 x");
-        assertThat(node.engine.memory().dataset()).isBetween(100_000L, 110_000L);
+        assertThat(node.engine.control().memory().dataset()).isBetween(100_000L, 110_000L);
 
         client.send("APPEND a " + "x".repeat(10_000));
-        assertThat(node.engine.memory().dataset()).isGreaterThan(150_000L);
+        assertThat(node.engine.control().memory().dataset()).isGreaterThan(150_000L);
     }
 
     @Test

@@ -1,0 +1,128 @@
+package io.redisreplicaset.datanode.engine;
+
+import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.MemoryFacts;
+import io.redisreplicaset.datanode.command.NodeControl;
+import io.redisreplicaset.datanode.command.Transaction;
+import java.util.List;
+
+/// What commands such as CLIENT PAUSE, DEBUG and SHUTDOWN ask of the engine, each passed to the part that does it.
+final class EngineControl implements NodeControl {
+    private final EngineCore core;
+    private final ProcessControl process;
+    private final Dispatcher dispatcher;
+    private final PauseGate pause;
+    private final ParkedClients parked;
+    private final BlockedClients blocked;
+    private final Expiry expiry;
+    private final InfoReport info;
+    private boolean pausesTicks;
+
+    EngineControl(
+            EngineCore core,
+            ProcessControl process,
+            Dispatcher dispatcher,
+            PauseGate pause,
+            ParkedClients parked,
+            BlockedClients blocked,
+            Expiry expiry,
+            InfoReport info) {
+        this.core = core;
+        this.process = process;
+        this.dispatcher = dispatcher;
+        this.pause = pause;
+        this.parked = parked;
+        this.blocked = blocked;
+        this.expiry = expiry;
+        this.info = info;
+    }
+
+    boolean pausesTicks() {
+        return pausesTicks;
+    }
+
+    @Override
+    public void runTransaction(Invocation exec, Transaction transaction) {
+        dispatcher.runTransaction(exec, transaction);
+    }
+
+    @Override
+    public void pauseClients(long endMillis, boolean onlyWrites) {
+        pause.pause(endMillis, onlyWrites, core.clock().unixMillis());
+    }
+
+    @Override
+    public boolean unblock(Client client, boolean isError) {
+        if (BlockedClients.isBlocked(client)) {
+            blocked.unblock(client, isError);
+            return true;
+        }
+        return parked.endWait(client, isError);
+    }
+
+    @Override
+    public void resumeClients() {
+        pause.end();
+    }
+
+    @Override
+    public void activeExpiry(boolean wanted) {
+        expiry.sweeps(wanted);
+    }
+
+    @Override
+    public void pauseTicks(boolean wanted) {
+        pausesTicks = wanted;
+    }
+
+    @Override
+    public void skipChecksums(boolean wanted) {
+        core.skipsChecksums(wanted);
+    }
+
+    @Override
+    public boolean skipsChecksums() {
+        return core.skipsChecksums();
+    }
+
+    @Override
+    public String info(List<String> sections) {
+        return info.render(sections);
+    }
+
+    @Override
+    public MemoryFacts memory() {
+        return core.memoryUse().facts(core.keyspace());
+    }
+
+    @Override
+    public void shutdown(SaveOnExit save, boolean withoutWaiting, boolean force) {
+        process.shutdown(save, withoutWaiting, force);
+    }
+
+    @Override
+    public boolean abortShutdown() {
+        return process.abortShutdown();
+    }
+
+    @Override
+    public void crash() {
+        process.crash();
+    }
+
+    @Override
+    public void reload(boolean save, boolean flush, boolean merge) {
+        process.reload(save, flush, merge);
+    }
+
+    @Override
+    public void log(String line) {
+        core.log().warning(line);
+    }
+
+    @Override
+    public void logVerbose(String line) {
+        core.log().verbose(line);
+    }
+}
