@@ -9,6 +9,7 @@ package io.redisreplicaset.datanode.command;
 /// @param used what `maxmemory` limits
 /// @param startup what an empty node takes of `allocated`
 /// @param replicas what they have not taken yet, beyond the backlog
+/// @param journal changes on their way to the append-only file; no part of `used`
 /// @param tables what finds the keys, beside the keys themselves
 /// @param active parts of the memory that hold data, with the holes between them
 public record MemoryFacts(
@@ -18,6 +19,7 @@ public record MemoryFacts(
         long backlog,
         long replicas,
         long clients,
+        long journal,
         long tables,
         long allocated,
         long active,

@@ -93,7 +93,7 @@ final class EngineControl implements NodeControl {
 
     @Override
     public MemoryFacts memory() {
-        return core.memoryUse().facts(core.keyspace());
+        return core.memoryUse().facts(core.keyspace(), core.journal());
     }
 
     @Override

@@ -15,7 +15,7 @@ final class MemoryLines {
 
     static void add(Lines lines, EngineCore core) {
         Keyspace keyspace = core.keyspace();
-        MemoryFacts facts = core.memoryUse().facts(keyspace);
+        MemoryFacts facts = core.memoryUse().facts(keyspace, core.journal());
         MemoryShares shares = core.memoryUse().shares();
         Runtime runtime = Runtime.getRuntime();
         lines.add("used_memory", facts.used())
@@ -52,7 +52,7 @@ final class MemoryLines {
                 .add("mem_clients_slaves", facts.replicas())
                 .add("mem_clients_normal", facts.clients())
                 .add("mem_cluster_links", 0)
-                .add("mem_aof_buffer", core.journal().bytes())
+                .add("mem_aof_buffer", facts.journal())
                 .add("mem_allocator", "rrs")
                 .add("active_defrag_running", keyspace.isCompacting())
                 .add("lazyfree_pending_objects", keyspace.objectsToFree())

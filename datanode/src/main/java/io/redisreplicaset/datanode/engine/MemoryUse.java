@@ -117,7 +117,7 @@ public final class MemoryUse {
     }
 
     /// Where the memory has gone.
-    MemoryFacts facts(Keyspace keyspace) {
+    MemoryFacts facts(Keyspace keyspace, Journal journal) {
         boolean hasReplicas = clients.all().stream().anyMatch(Client::isReplica);
         long backlogBytes =
                 hasReplicas ? Math.min(stream.allocatedBytes(), stream.capacityBytes()) : stream.allocatedBytes();
@@ -132,6 +132,7 @@ public final class MemoryUse {
                 backlogBytes,
                 stream.allocatedBytes() - backlogBytes,
                 clientBytes,
+                journal.bytes(),
                 tableBytes,
                 memory.usedBytes(),
                 memory.takenBytes(),

@@ -37,7 +37,7 @@ final class MemoryStats {
         add("clients.slaves", facts.replicas());
         add("clients.normal", facts.clients());
         add("cluster.links", 0);
-        add("aof.buffer", 0);
+        add("aof.buffer", facts.journal());
         add("lua.caches", scriptBytes);
         add("functions.caches", functionBytes);
     }
