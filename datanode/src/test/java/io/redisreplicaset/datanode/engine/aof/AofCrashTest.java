@@ -90,9 +90,7 @@ final class AofCrashTest {
         void crash() {
             writers.forEach(each -> hear(each.received()));
             for (Map<Path, String> files : node.volume.remains()) {
-                Map<Path, String> relative = new HashMap<>();
-                files.forEach((path, text) ->
-                        relative.put(folder.relativize(path), path.toString().contains("/temp-") ? "" : text));
+                Map<Path, String> relative = within(folder, files);
                 Found found = known.computeIfAbsent(relative, AofCrashTest.this::restartOn);
                 assertThat(found.count)
                         .as("after call %d: %s", calls, relative)
@@ -102,6 +100,14 @@ final class AofCrashTest {
                 assertThat(found.isVouchedFor || answered == 0).isTrue();
             }
         }
+    }
+
+    /// Temporary files lose their content: no start reads it, and so fewer folders differ.
+    private static Map<Path, String> within(Path folder, Map<Path, String> files) {
+        Map<Path, String> relative = new HashMap<>();
+        files.forEach((path, text) ->
+                relative.put(folder.relativize(path), path.toString().contains("/temp-") ? "" : text));
+        return relative;
     }
 
     private Found restartOn(Map<Path, String> files) {
@@ -131,6 +137,27 @@ final class AofCrashTest {
 
         assertThat(life.answered).isEqualTo(8);
         System.out.println(life.calls + " calls, " + known.size() + " different folders");
+    }
+
+    @Test
+    void with_everysec_a_power_cut_takes_at_most_the_last_second() throws IOException {
+        int writesASecond = 4;
+        Path folder = Files.createTempDirectory(root, "life");
+        AofNode node = AofNode.member(folder, "appendfsync everysec");
+        long mostLost = 0;
+
+        for (int answered = 1; answered <= 3 * writesASecond; answered++) {
+            assertThat(node.client.sendTogether("MULTI", "INCR a", "INCR b", "EXEC"))
+                    .contains(":" + answered + "]");
+            node.pass(1000 / writesASecond);
+            for (Map<Path, String> files : node.volume.remains()) {
+                Found found = known.computeIfAbsent(within(folder, files), this::restartOn);
+                mostLost = Math.max(mostLost, answered - found.count);
+            }
+        }
+
+        assertThat(mostLost).isPositive().isLessThanOrEqualTo(writesASecond);
+        node.end();
     }
 
     @Test

@@ -54,6 +54,48 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void with_no_appendfsync_on_rewrite_nothing_is_fsynced_while_a_base_is_written() {
+        AofNode aof = AofNode.alone(folder, "no-appendfsync-on-rewrite yes");
+        aof.walker.hangs = true;
+        aof.ask("BGREWRITEAOF");
+        int before = aof.volume.syncs;
+
+        assertThat(aof.client.send("SET a 1")).isEqualTo("+OK");
+        aof.pass(1500);
+        assertThat(aof.volume.syncs).isEqualTo(before);
+
+        aof.walker.hangs = false;
+        aof.pass(100);
+        assertThat(aof.client.send("SET a 2")).as("waits for its fsync again").isEmpty();
+    }
+
+    @Test
+    void each_second_with_a_write_gets_one_timestamp() throws IOException {
+        AofNode aof = AofNode.alone(folder, "aof-timestamp-enabled yes");
+        long second = aof.node.clock.unixMillis() / 1000;
+
+        aof.ask("INCR a");
+        aof.ask("INCR a");
+        aof.pass(3000);
+        aof.ask("INCR a");
+
+        assertThat(Files.readAllLines(aof.part("1.incr.aof")))
+                .filteredOn(line -> line.startsWith("#TS:"))
+                .containsExactly("#TS:" + second, "#TS:" + (second + 3));
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"3\"");
+    }
+
+    @Test
+    void memory_stats_counts_the_changes_that_are_not_written_yet() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+
+        aof.client.send("SET a 1");
+
+        // SELECT 0 takes 23 bytes, and the write 27.
+        assertThat(aof.client.send("MEMORY STATS")).containsPattern("aof.buffer\\W+50\\b");
+    }
+
+    @Test
     void waitaof_has_the_file_fsynced_whatever_the_policy() {
         AofNode aof = AofNode.alone(folder, "appendfsync no");
         aof.client.send("SET a 1");
