@@ -183,9 +183,9 @@ final class OpenAttempt {
             events.add(Action.emit(Reason.DATA_LOST, "The set goes on without data that it had: " + how));
         }
         if (won.dataLoss().isEmpty() && restsOnSnapshots()) {
-            String how = "all of its nodes had been killed, and it goes on from their last snapshots";
+            String how = "all of its nodes had been killed, and it goes on from what their disks hold";
             next = next.withLastDataLoss(new DataLoss(attempt.epoch(), how, view.now()));
-            events.add(Action.emit(Reason.DATA_LOST, "Writes after the last snapshots are gone: " + how));
+            events.add(Action.emit(Reason.DATA_LOST, "Writes that were not on disk are gone: " + how));
         }
         if (attempt.kind() != FailoverKind.VOTERS) {
             events.add(Action.emit(
