@@ -91,6 +91,7 @@ final class InstallE2E {
         await().atMost(UserSet.PATIENCE).untilAsserted(() -> {
             assertServicesLeadWhereTheyShould();
             assertThat(endpoints("cache-nodes")).containsExactlyInAnyOrder("cache-0", "cache-1", "cache-2");
+            assertThat(endpoints("cache-sentinel")).containsExactlyInAnyOrder("cache-0", "cache-1", "cache-2");
         });
     }
 
