@@ -5,7 +5,7 @@ metadata:
   name: sessions
 spec:
   replicas: 3
-  durability: Quorum
+  durability: Quorum # or QuorumFsync: slower, and a power cut of all nodes loses nothing
   persistence:
     enabled: true
     size: 1Gi

@@ -47,7 +47,7 @@ public final class NodeMembership {
         config.requireOwn(onDisk.setId(), "node.meta");
         loaded.marker().ifPresent(marker -> config.requireOwn(marker.setId(), "the data"));
         boolean isNewDisk = metaOnDisk.isEmpty();
-        // Where the record of an orderly stop contradicts the log, the log is not the one that was written.
+        // Where the record of an orderly stop contradicts the append-only file, that file was replaced.
         boolean holdsAll = onDisk.cleanShutdown().map(loaded::isExactly).orElse(loaded.everyAckWasOnDisk());
         NodeState node = new NodeState(config, onDisk, loaded, isNewDisk || holdsAll);
         List<Effect> effects = new ArrayList<>();
@@ -234,14 +234,14 @@ public final class NodeMembership {
         return effects;
     }
 
-    /// The log is fsynced: a restart would find the history of `epoch` up to `offset`. More may be acked now.
+    /// The append-only file is fsynced up to `offset` in the history of `epoch`. More may be acked now.
     public List<Effect> stored(long epoch, long offset) {
         node.history.stored(epoch, offset);
         return node.mastership.stored(epoch, offset);
     }
 
-    /// Whether a log that has the data as they are now may tell the next process that it holds all that was acked: see
-    /// [LoadedHistory#everyAckWasOnDisk].
+    /// Whether the append-only file, once it has the present data, may tell the next process that it holds all that was
+    /// acked: see [LoadedHistory#everyAckWasOnDisk].
     public boolean vouchesForLog() {
         return node.config.waitsForDisk() && node.history.isIntact();
     }

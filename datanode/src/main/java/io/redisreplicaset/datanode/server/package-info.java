@@ -11,6 +11,7 @@
 /// | `DataNode` | one node, wired |
 /// | `NodeCircumstances` | what the node is, for the checks before a command |
 /// | `Membership`, `MetaFile` | its part in a set, wired; the file `node.meta` |
+/// | `NodeHistory` | what the append-only file and the history know of each other |
 /// | `NoMembership` | REPLICASET on a node of no set |
 /// | `UsersAtStart`, `UserFileOnDisk` | the users in force from the start; the file that `aclfile` names |
 /// | `PasswordFile` | passwords come from files |
@@ -37,7 +38,6 @@
 /// | `NodeView`, `NodeMetrics` | what was published last; the same as metrics |
 /// | `ServerLines` | what INFO tells of the process |
 /// | `LogWriter`, `StackTraceText` | the log; a stack trace in it |
-/// | `NodeHistory` | what the append-only file and the history know of each other |
 @NullMarked
 package io.redisreplicaset.datanode.server;
 

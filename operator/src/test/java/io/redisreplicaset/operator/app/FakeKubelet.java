@@ -152,7 +152,7 @@ final class FakeKubelet implements AutoCloseable {
                     command.indexOf("--replicaset-password-file") + 1,
                     secret("internal").toString());
             command.addAll(List.of("--bind", address, "--admin-bind", address));
-            // A redis-sentinel that came with its package has that port on every address of this machine.
+            // No Sentinel port: Debian's redis-sentinel may hold 26379 on every address of this machine.
             command.addAll(List.of("--replicaset-sentinel-port", "0"));
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)

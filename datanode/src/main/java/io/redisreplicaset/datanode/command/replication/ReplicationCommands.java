@@ -21,7 +21,7 @@ import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.resp.RespWriter;
 
-/// REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT, and REPLICASET for nodes of a set.
+/// REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT, WAITAOF, and REPLICASET for nodes of a set.
 public final class ReplicationCommands {
     /// Longer than any process lives, and still a number of nanoseconds.
     static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;

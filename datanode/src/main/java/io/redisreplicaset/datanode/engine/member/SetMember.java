@@ -88,7 +88,7 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
                         + boot.membership().role().word());
     }
 
-    /// See [NodeMembership#vouchesForLog]. Until the data is loaded: whether this process would keep such a word.
+    /// See [NodeMembership#vouchesForLog]. Until the data is loaded: whether acks will wait for the fsync.
     public boolean vouchesForLog() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? config.waitsForDisk() : membership.vouchesForLog();
@@ -96,7 +96,7 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
 
     /// The append-only file is fsynced up to `offset`.
     ///
-    /// @param marker the text of the last one before that offset; empty for none
+    /// @param marker the text of the last marker before that offset; empty for none
     public void stored(String marker, long offset) {
         NodeMembership membership = machine.membershipIfLoaded();
         if (membership == null) {

@@ -23,7 +23,7 @@ final class ReplicaGroup {
     }
 
     void add(EngineCore core, ReplicaPeer replica, boolean isSentWhileWritten) {
-        // The news brings a turn, and in that the copy goes on.
+        // The callback has nothing to do: it wakes the owner, and the copy goes on in that turn.
         ReplicaCopy copy = new ReplicaCopy(core, replica, file.tail(() -> {}), isSentWhileWritten);
         replica.isSent(copy);
         underWay.add(copy);

@@ -34,10 +34,10 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
     private final SnapshotWalks walks;
     private final SnapshotFacts facts;
 
-    /// Those of which copies are on their way.
+    /// The groups that still have a replica to send their snapshot to.
     private final List<ReplicaGroup> groups = new ArrayList<>();
 
-    /// The one whose snapshot is being written; null while none is, or none for replicas.
+    /// The group whose snapshot is being written; null while none is, or none for replicas.
     private @Nullable ReplicaGroup present;
 
     private Runnable save;
@@ -273,7 +273,7 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
         }
     }
 
-    /// As at the beginning: words that are waited for.
+    /// Tools and Redis's test suite wait for these words in the log.
     private void announceEnd(ReplicaGroup group) {
         long stillUp =
                 group.served().stream().filter(roster.attached()::contains).count();

@@ -332,7 +332,7 @@ public final class Replication
 
     @Override
     public void requestAcks() {
-        // The question is a part of the history, which stands still for a failover. Replicas ack each second anyway.
+        // GETACK would add to the history, which must stand still for FAILOVER. Replicas ack each second anyway.
         acksAreWanted |= !isFailingOver();
     }
 

@@ -15,7 +15,7 @@ public record LoadedFacts(
     /// There was no snapshot.
     public static final LoadedFacts NONE = new LoadedFacts(Optional.empty(), Optional.empty(), "unknown", -1, -1);
 
-    /// The same for data that stand elsewhere in their history.
+    /// These facts, with another place in the history and another marker.
     public LoadedFacts at(Optional<HistoryPlace> itsPlace, Optional<String> itsMarker) {
         return new LoadedFacts(itsPlace, itsMarker, release, createdSeconds, memoryBytes);
     }

@@ -37,7 +37,7 @@ public final class SnapshotWalks implements EnginePart {
         /// @return whether it takes part; it hears how that ends
         boolean joins(SharedSnapshotFile file);
 
-        /// Whether nobody has asked for the snapshot in which it takes part.
+        /// Whether this user's snapshot is one that no client has asked for, such as the save behind FLUSHALL.
         default boolean isUnasked() {
             return false;
         }
@@ -91,7 +91,7 @@ public final class SnapshotWalks implements EnginePart {
         long heldBytes;
         boolean isHurried;
 
-        /// In the place of `file` and `users`.
+        /// Set where the walk is for one user alone; `file` and `users` are then unused.
         @Nullable
         SoleUser soleUser;
 
@@ -146,7 +146,7 @@ public final class SnapshotWalks implements EnginePart {
         return running == null && nowNanos - restsUntilNanos >= 0;
     }
 
-    /// Begins a snapshot of this instant, between two commands, for all who need one. None goes on.
+    /// Begins a snapshot of this instant, between two commands, for all who need one. No other walk may be running.
     ///
     /// @param facts what it tells of the history
     public void begin(SnapshotFacts facts) {
@@ -163,7 +163,7 @@ public final class SnapshotWalks implements EnginePart {
         start(walk(writer(core, facts), file, file, joined));
     }
 
-    /// Begins a walk over this instant for one user alone, between two commands. None goes on.
+    /// Begins a walk over this instant for one user alone, between two commands. No other walk may be running.
     public void beginFor(SoleUser user, KeyWriter writer, SnapshotTarget target) {
         Running begun = walk(writer, target, null, new ArrayList<>());
         begun.soleUser = user;

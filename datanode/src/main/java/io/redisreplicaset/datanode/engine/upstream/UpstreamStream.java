@@ -180,7 +180,8 @@ final class UpstreamStream implements StreamReader.Applier {
         }
     }
 
-    /// A member never does: an election may need what it holds. On a writable replica such errors are to be expected.
+    /// Whether a failed command stops this node. It never stops a member, whose data an election may need. On a
+    /// writable replica such errors are to be expected.
     private boolean panics() {
         return !membership.isMember()
                 && core.settings().isOn(Directives.REPLICA_READ_ONLY)

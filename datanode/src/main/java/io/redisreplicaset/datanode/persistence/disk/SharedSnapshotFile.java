@@ -34,7 +34,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
     private final Path memoryFolder;
     private final AtomicBoolean hasNews = new AtomicBoolean();
 
-    /// The owner adds to them; the writer looks whether there are any.
+    /// The owner's thread adds tails; the thread that writes only looks whether there are any.
     private final List<SnapshotTail> tails = new CopyOnWriteArrayList<>();
 
     /// The name under which it is kept; null where it isn't.
@@ -79,7 +79,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         return refusal;
     }
 
-    /// Somebody who reads it from its first byte on. To be asked for before it begins, or while another one is open.
+    /// A reader of this file from its first byte on. Ask for it before the walk begins, or while another tail is open.
     ///
     /// @param hasMore called on the owner's thread when there is something to be taken, or the end
     public SnapshotTail tail(Runnable hasMore) {

@@ -1,4 +1,5 @@
-/// Snapshots as files: written beside the one that is there, and put in its place whole or not at all.
+/// Snapshots and the append-only file on the disk; [AofFolder] explains the latter. A snapshot is written beside the
+/// one that is there, and put in its place whole or not at all.
 ///
 /// ```
 ///   walk:   SharedSnapshotFile  ---------------------.
@@ -24,7 +25,8 @@
 /// | [SnapshotBlocks] | the bytes of a snapshot on their way in, block after block |
 /// | `AwaitedSnapshotBlocks` | the same, read on the thread that takes them |
 ///
-/// The owner of the data never waits here, but for SAVE and for the end of the process.
+/// The owner of the data never waits here, but for SAVE, the end of the process, and when the append-only file is
+/// opened or turned off.
 @NullMarked
 package io.redisreplicaset.datanode.persistence.disk;
 

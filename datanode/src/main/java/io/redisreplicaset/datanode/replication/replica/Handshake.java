@@ -213,7 +213,7 @@ final class Handshake {
     private Step fallBack(String text) {
         if (introduction.login().isPresent() || asker == LinkEvent.Asker.RESIGNING_MASTER) {
             // A member has promises to keep about its data, and can't give them up to a protocol without history.
-            // Nor can SYNC ask anybody to take over.
+            // FAILOVER has no way back to SYNC either: only PSYNC can ask the upstream to take over.
             return new Step.Failed("MASTER refused to sync: " + text);
         }
         actions.warn("MASTER answered PSYNC with '" + text + "', falling back to SYNC");
