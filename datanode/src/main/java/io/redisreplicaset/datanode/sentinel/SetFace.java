@@ -63,6 +63,8 @@ public final class SetFace implements SentinelAnswers {
                 .reduce(Math.max(newestEpoch, status.promisedEpoch()), Math::max);
         master = members.stream()
                 .filter(each -> each.is(Role.MASTER) && each.epoch() == newestEpoch)
+                // A node that hears neither the master nor a majority would not hear of a successor.
+                .filter(each -> each.isHeard() || heardVoters() >= majority())
                 .findFirst();
         List<SentinelEffect.Announce> events = new ArrayList<>();
         master.ifPresent(present -> noteMaster(present, events));

@@ -95,4 +95,16 @@ final class SetFaceTest {
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
         assertThat(ask(Subcommand.CKQUORUM)).startsWith("NOQUORUM 1 usable");
     }
+
+    @Test
+    void a_replica_that_is_cut_off_does_not_name_the_master_that_it_knew() {
+        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, true));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
+
+        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, false), peer("c", "replica", 1, false));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
+
+        see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, false));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
+    }
 }
