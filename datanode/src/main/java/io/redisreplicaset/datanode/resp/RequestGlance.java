@@ -7,6 +7,8 @@ public final class RequestGlance {
     private static final int MOST_DIGITS = 9;
 
     private static final int MOST_ARGUMENTS = 256;
+    /// A longer request comes in many reads, and would be walked through from its beginning with each.
+    private static final int MOST_WALKED_ARGUMENTS = 4096;
     private static final byte[] NOTHING = {};
 
     private final Request request = new Request();
@@ -28,6 +30,9 @@ public final class RequestGlance {
     public int next(byte[] buffer, int from, int to) {
         at = from;
         int count = number(buffer, to, '*');
+        if (count > MOST_WALKED_ARGUMENTS) {
+            return -1;
+        }
         request.begin(buffer);
         for (int argument = 0; argument < count; argument++) {
             int bytes = number(buffer, to, '$');

@@ -193,6 +193,10 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     private int sizeFor(int needed) {
         long missing = parser.bytesMissing(needed);
         long known = missing > 1 ? needed + missing : needed;
+        if (parser.parsedBytes() > PIECE_BYTES) {
+            // A request of many arguments does not tell its length, and would be copied whole with every read.
+            known = Math.max(known, parser.parsedBytes() * 5L / 4);
+        }
         long size = Math.max(needed, Math.min(known, Math.max(pending.length * 2L, BELIEVED_BYTES)));
         boolean hasRoom = engine.clients().requestRoom().has(size);
         return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;

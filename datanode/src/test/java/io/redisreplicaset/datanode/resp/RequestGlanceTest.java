@@ -60,4 +60,11 @@ final class RequestGlanceTest {
 
         assertThat(glance.next(buffer, 0, buffer.length)).isEqualTo(-1);
     }
+
+    @Test
+    void does_not_walk_through_a_request_of_very_many_arguments() {
+        byte[] buffer = ("*5000\r\n" + "$1\r\na\r\n".repeat(5000)).getBytes(StandardCharsets.US_ASCII);
+
+        assertThat(glance.next(buffer, 0, buffer.length)).isEqualTo(-1);
+    }
 }

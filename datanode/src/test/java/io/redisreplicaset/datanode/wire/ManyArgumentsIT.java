@@ -1,0 +1,43 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A request of many small arguments does not tell how long it is.
+final class ManyArgumentsIT {
+    private static final String ARGUMENT = "$1\r\na\r\n";
+
+    @Test
+    void its_buffer_is_not_made_anew_for_each_piece(@TempDir Path folder) throws IOException {
+        try (Server node = Program.NODE.start(folder, "node");
+                Wire sender = node.wire();
+                Wire other = node.wire()) {
+            String id = sender.say("CLIENT", "ID");
+            sender.sendText("*1000000\r\n" + ARGUMENT.repeat(300_000));
+            Set<Long> sizes = new HashSet<>();
+            for (int piece = 1; piece <= 5; piece++) {
+                sender.sendText(ARGUMENT.repeat(1000));
+                long sent = "*1000000\r\n".length() + ARGUMENT.length() * (300_000 + piece * 1000L);
+                String line = await().until(() -> other.say("CLIENT", "LIST", "ID", id), it -> arrived(it) == sent);
+                sizes.add(sent + field(line, "qbuf-free"));
+            }
+
+            assertThat(sizes).hasSizeLessThanOrEqualTo(2);
+        }
+    }
+
+    private static long arrived(String line) {
+        return field(line, "qbuf") + field(line, "argv-mem");
+    }
+
+    private static long field(String line, String name) {
+        return Long.parseLong(line.replaceFirst("(?s).* " + name + "=(\\d+).*", "$1"));
+    }
+}
