@@ -252,6 +252,10 @@ public final class Client {
         return parking instanceof Parking.Postponed postponed && postponed.until() == Parking.Until.REPLIES_HAVE_LEFT;
     }
 
+    public boolean waitsForEndOfTurn() {
+        return parking instanceof Parking.Postponed postponed && postponed.until() == Parking.Until.END_OF_TURN;
+    }
+
     public boolean isParked() {
         return parking != null;
     }

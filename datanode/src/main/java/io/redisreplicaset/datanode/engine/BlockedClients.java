@@ -75,7 +75,9 @@ final class BlockedClients {
                 boolean isThere = true; // until what there was is taken
                 for (Client client : waits.waitingFor(place)) {
                     isThere = isThere && isThere(place);
-                    if (isBlocked(client) && (isThere || wait(client).needsKeys())) {
+                    if (isBlocked(client)
+                            && !client.isClosing()
+                            && (isThere || wait(client).needsKeys())) {
                         retry(client, place);
                     }
                 }

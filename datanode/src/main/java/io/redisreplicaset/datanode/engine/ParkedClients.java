@@ -70,7 +70,7 @@ final class ParkedClients {
                         case END_OF_PAUSE -> !pause.isPaused(nowMillis) && !admission.parks(nowNanos);
                         case REPLIES_HAVE_LEFT -> mayGoOn(client);
                     };
-                    if (isDue) {
+                    if (isDue && !client.isClosing()) {
                         retry(client, request);
                     }
                 }

@@ -44,6 +44,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isClosing;
+    private boolean isGone;
     private boolean isPassedOn;
     private boolean isOnIoThread;
     private String remoteAddress = "?:0";
@@ -154,8 +155,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     private void runPending(Client itsClient) {
         int used = runRequests(itsClient, pending, pendingLength);
-        // During a long script the connection may have gone, and its buffer with it.
-        if (used > 0 && client != null) {
+        if (used > 0) {
             System.arraycopy(pending, used, pending, 0, pendingLength - used);
             pendingLength -= used;
         }
@@ -238,10 +238,20 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         if (itsClient != null && pendingLength > 0 && !isClosing) {
             runPending(itsClient);
         }
+        if (readSwitch.hasEnded()) {
+            // The flush closes the connection, also where nothing was replied.
+            markUnflushed();
+        }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        if (readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
+            // The rest of a transaction may still subscribe: the engine forgets the client behind that.
+            isGone = true;
+            close();
+            return;
+        }
         Client itsClient = client;
         if (itsClient != null) {
             client = null;
@@ -336,9 +346,6 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         if (event instanceof ChannelInputShutdownEvent) {
             readSwitch.end();
             flush();
-            if (!isPassedOn) {
-                close();
-            }
         }
     }
 
@@ -362,7 +369,12 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             return;
         }
         engine.recount(itsClient);
-        if (readSwitch.hasEnded() && !waits(itsClient) && itsClient.heldBytes() == 0) {
+        if (!readSwitch.hasEnded() || itsClient.waitsForEndOfTurn()) {
+            return;
+        }
+        if (!isPassedOn) {
+            close();
+        } else if (!waits(itsClient) && itsClient.heldBytes() == 0) {
             closeAfterFlush();
         }
     }
@@ -400,7 +412,9 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         }
         if (wanted && why == StopReason.LONG_SCRIPT) {
             owner.tasks().execute(() -> {
-                if (client != null && !client.isClosing() && !waits(client)) {
+                if (isGone) {
+                    channelInactive(context());
+                } else if (client != null && !client.isClosing() && !waits(client)) {
                     resume();
                 }
             });
@@ -419,6 +433,10 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void close() {
         isClosing = true;
+        if (client != null) {
+            // The engine hears of the end later, and must not serve a waiting request until then.
+            client.closeAfterReply();
+        }
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
             ChannelActions.close(ctx);
