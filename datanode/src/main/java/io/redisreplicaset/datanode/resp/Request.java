@@ -10,7 +10,9 @@ import java.util.List;
 /// The slices are valid only until the connection reads on; whoever keeps a request [#detach]es it. Reused for request
 /// after request, so that a hot command allocates nothing here.
 public final class Request {
-    private byte[] buffer = new byte[0];
+    private static final byte[] NOTHING = {};
+
+    private byte[] buffer = NOTHING;
     private int count;
     private int[] offsets = new int[8];
     private int[] lengths = new int[8];
@@ -68,12 +70,12 @@ public final class Request {
     }
 
     /// Forgets arrays that one huge request left behind.
-    void trim() {
-        if (offsets.length > 1024) {
+    void trim(int keptArguments) {
+        if (offsets.length > keptArguments) {
             offsets = new int[8];
             lengths = new int[8];
         }
-        buffer = new byte[0];
+        buffer = NOTHING;
         count = 0;
     }
 

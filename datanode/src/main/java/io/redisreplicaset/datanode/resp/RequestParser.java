@@ -10,6 +10,8 @@ import java.util.List;
 /// remembers how far it came (relative to the request's first byte), so that a request of a million arguments in small
 /// pieces is read once and not over and over.
 public final class RequestParser {
+    private static final int KEPT_ARGUMENTS = 1024;
+
     private final Request request = new Request();
 
     private long maxBulkBytes = 512L * 1024 * 1024;
@@ -80,7 +82,12 @@ public final class RequestParser {
         position = 0;
         isInArray = false;
         bulkLength = -1;
-        request.trim();
+        forgetRequest();
+    }
+
+    /// Lets go of the request that was found last: no bound counts its memory. One that is partly read stays.
+    public void forgetRequest() {
+        request.trim(isAuthenticated ? KEPT_ARGUMENTS : RespLimits.MAX_UNAUTHENTICATED_ARGUMENTS);
     }
 
     private boolean parseArray(byte[] buffer, int from, int to) {
@@ -154,7 +161,7 @@ public final class RequestParser {
         consumed = position;
         position = 0;
         isInArray = false;
-        if (relativeOffsets.length > 1024) {
+        if (relativeOffsets.length > KEPT_ARGUMENTS) {
             relativeOffsets = new int[8];
             relativeLengths = new int[8];
         }

@@ -150,6 +150,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             at = to;
         }
         engine.endBurst(itsClient);
+        parser.forgetRequest();
         return at;
     }
 

@@ -7,6 +7,8 @@ import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,5 +73,21 @@ final class SmallPodIT {
             assertThat(client.say("EXEC")).startsWith("-OOM one script");
             assertThat(client.say("DBSIZE")).isEqualTo("0");
         });
+    }
+
+    @Test
+    void strangers_leave_nothing_of_their_long_lines_on_the_heap() throws IOException {
+        List<Wire> strangers = new ArrayList<>();
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            client.say("CONFIG", "SET", "requirepass", "secret");
+            for (int i = 0; i < 400; i++) {
+                strangers.add(new Wire(node.port()).sendText("DEL" + " a".repeat(16_384) + "\r\n"));
+                assertThat(strangers.getLast().readText()).contains("NOAUTH");
+            }
+            assertThat(client.say("AUTH", "secret")).isEqualTo("OK");
+        } finally {
+            strangers.forEach(Wire::close);
+        }
     }
 }
