@@ -24,6 +24,8 @@ public final class Invocation {
     /// What is shown in the place of a password.
     public static final String REDACTED = "(redacted)";
 
+    private static final Request NO_REQUEST = Request.of(new byte[0][]);
+
     private final Node node;
     private final KeyLookup lookup;
 
@@ -47,7 +49,7 @@ public final class Invocation {
         this.client = client;
         this.spec = spec;
         this.reply = reply;
-        this.request = Request.of(new byte[0][]);
+        this.request = NO_REQUEST;
         this.database = node.keyspace().database(0);
     }
 
@@ -71,6 +73,12 @@ public final class Invocation {
         if (!secrets.isEmpty()) {
             secrets.clear();
         }
+    }
+
+    /// Lets go of the last request and its changes, which may be large: the next large one needs that heap to arrive.
+    public void rest() {
+        request = NO_REQUEST;
+        changes.begin();
     }
 
     public Node node() {

@@ -8,13 +8,17 @@ import io.redisreplicaset.datanode.command.EffectiveFlags;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.Request;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// Whether a command may run: authentication first, then what kind of node this is at this moment.
 final class Admission {
+    private static final Set<String> COLLECTIONS = Set.of("list", "set", "sorted-set", "geo", "hash", "stream");
+
     private final Circumstances now;
     private final AccessControl access;
     private final Journal journal;
+    private final MemoryUse memoryUse;
     private final BooleanSupplier hasMemory;
 
     /// @param hasMemory makes room if it must, and tells whether anything may be added to the data
@@ -22,6 +26,7 @@ final class Admission {
         this.now = circumstances;
         this.access = core.access();
         this.journal = core.journal();
+        this.memoryUse = core.memoryUse();
         this.hasMemory = hasMemory;
     }
 
@@ -53,6 +58,7 @@ final class Admission {
         }
         if (writes) {
             requireWritable();
+            requireRoomForElements(spec, request);
         }
         if (client.isInSubscribedMode() && !spec.has(CommandFlag.SUBSCRIBED)) {
             throw new ErrorReply("ERR Can't execute '" + spec.name()
@@ -71,6 +77,14 @@ final class Admission {
         if (client.isReplica() && flags.isData()) {
             client.lastCommand(spec); // the log names it
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
+        }
+    }
+
+    private void requireRoomForElements(CommandSpec spec, Request request) {
+        long most = memoryUse.shares().elementsBytes();
+        if (request.argumentBytes() > most && COLLECTIONS.contains(spec.group())) {
+            throw new ErrorReply("OOM '" + spec.name() + "' may bring " + most
+                    + " bytes at once on a node of this size, got " + request.argumentBytes());
         }
     }
 

@@ -252,6 +252,9 @@ final class Dispatcher {
 
     void betweenTurns(boolean value) {
         isBetweenTurns = value;
+        invocation.rest();
+        nested.rest();
+        scripted.rest();
     }
 
     /// Whether requests are run in the middle of a script.

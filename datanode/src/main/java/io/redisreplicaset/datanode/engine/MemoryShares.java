@@ -24,6 +24,8 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// A request that changes no more than this is never refused for it.
     private static final long LEAST_CHANGES_BYTES = 128 << 10;
 
+    private static final long LEAST_ELEMENTS_BYTES = 1 << 20;
+
     /// However large the heap was chosen, the data gets something.
     private static final int LEAST_PART = 8;
 
@@ -40,6 +42,12 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// The largest value that may come in or go out: it passes the heap and the buffers whole.
     public long valueBytes() {
         return bufferBytes == 0 ? Long.MAX_VALUE : Math.min(heapBytes, bufferBytes) / 4;
+    }
+
+    /// What one request may add to a collection. Elements are encoded, popped and moved on the heap, in more copies
+    /// than a string.
+    long elementsBytes() {
+        return Math.max(LEAST_ELEMENTS_BYTES, valueBytes() / 2);
     }
 
     /// The largest reply: it is made on the heap and sent from the buffers.

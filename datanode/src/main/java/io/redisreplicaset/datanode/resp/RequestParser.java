@@ -52,6 +52,11 @@ public final class RequestParser {
         return position;
     }
 
+    /// The whole arguments of a request that has not arrived whole.
+    public int parsedArguments() {
+        return isInArray ? relativeCount : 0;
+    }
+
     /// How many more bytes are surely needed, at least 1: for sizing the buffer of a large argument.
     public long bytesMissing(int available) {
         if (isInArray && bulkLength >= 0) {

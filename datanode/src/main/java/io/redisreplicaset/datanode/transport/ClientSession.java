@@ -28,6 +28,9 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     /// A larger reply is copied into several buffers: those leave no holes, and each is free as soon as it has left.
     private static final int PIECE_BYTES = 256 * 1024;
 
+    /// The heap that an argument takes beside its bytes, until its command is over. An empty one has six bytes.
+    private static final int ARGUMENT_BYTES = 48;
+
     private final Engine engine;
     private final OwnerLoop owner;
     private final RequestParser parser = new RequestParser();
@@ -41,6 +44,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     private byte[] pending = new byte[0];
 
     private int pendingLength;
+    private long argumentsBytes;
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isClosing;
@@ -163,6 +167,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         if (pendingLength == 0) {
             replacePending(new byte[0]);
             parser.reset();
+            countArguments();
         }
     }
 
@@ -220,7 +225,16 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         pending = next;
     }
 
+    private void countArguments() {
+        long bytes = pendingLength == 0 ? 0 : (long) parser.parsedArguments() * ARGUMENT_BYTES;
+        if (bytes <= argumentsBytes || hasRoomFor(bytes - argumentsBytes, bytes < OwnerLoop.READ_BYTES)) {
+            engine.clients().requestRoom().resized(argumentsBytes, bytes);
+            argumentsBytes = bytes;
+        }
+    }
+
     private void boundPending(Client itsClient) {
+        countArguments();
         // Requests that pile up because this node slows their client down are not the client's fault.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
         if (pendingLength - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
@@ -261,6 +275,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         isClosing = true;
         pendingLength = 0;
         replacePending(new byte[0]);
+        countArguments();
     }
 
     @Override

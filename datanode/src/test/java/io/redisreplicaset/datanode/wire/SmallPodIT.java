@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,6 +89,32 @@ final class SmallPodIT {
             assertThat(client.say("AUTH", "secret")).isEqualTo("OK");
         } finally {
             strangers.forEach(Wire::close);
+        }
+    }
+
+    @Test
+    void elements_are_refused_before_their_copies_fill_the_heap() throws IOException {
+        String element = "x".repeat(6_000_000);
+
+        assertReplicated(client -> {
+            assertThat(client.say("XADD", "stream", "1-1", "field", element + element))
+                    .startsWith("-OOM 'xadd' may bring");
+            assertThat(client.say("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
+        });
+    }
+
+    @Test
+    void a_client_that_sends_millions_of_empty_arguments_is_closed() throws IOException {
+        try (NodeProcess node = node("node");
+                Wire client = node.wire()) {
+            try {
+                client.sendText("*1900002\r\n$5\r\nRPUSH\r\n" + "$0\r\n\r\n".repeat(1_900_001));
+            } catch (UncheckedIOException closed) {
+                // It need not get to its end.
+            }
+
+            node.awaitLog("Closing client");
+            assertThat(node.info("role")).isEqualTo("master");
         }
     }
 }
