@@ -12,6 +12,7 @@ public final class RequestRoom {
     private static final int ARGUMENT_BYTES = 8;
 
     private static final int SMALL_PART = 8;
+    private static final int LOGIN_BYTES = 512;
 
     private final long mostBytes;
     private long takenBytes;
@@ -34,6 +35,11 @@ public final class RequestRoom {
     /// does not suffer from those who do.
     public boolean hasForSmall(long bytes) {
         return takenBytes + bytes <= mostBytes + mostBytes / SMALL_PART;
+    }
+
+    /// The same for a client that has not logged in. Such clients get a small part, and beyond it what a login takes.
+    public boolean hasForStranger(long bytes) {
+        return bytes <= LOGIN_BYTES || takenBytes + bytes <= mostBytes / SMALL_PART;
     }
 
     /// Makes a copy of a request that has to wait. It counts until it is [#letGo].

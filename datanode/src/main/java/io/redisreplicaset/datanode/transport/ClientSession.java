@@ -168,7 +168,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     private void keep(byte[] source, int from, int to) {
         int length = to - from;
-        if (length > 0 && !isClosing && hasRoomFor(length, true)) {
+        if (length > 0 && !isClosing && hasRoomFor(sizeFor(length), true)) {
             byte[] next = new byte[sizeFor(length)];
             System.arraycopy(source, from, next, 0, length);
             replacePending(next);
@@ -205,7 +205,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     private boolean hasRoomFor(long size, boolean isSmall) {
         RequestRoom room = engine.clients().requestRoom();
-        if (isSmall ? room.hasForSmall(size) : room.has(size)) {
+        boolean isStranger = client != null && !client.isAuthenticated();
+        if ((isSmall ? room.hasForSmall(size) : room.has(size)) && (!isStranger || room.hasForStranger(size))) {
             return true;
         }
         engine.log("Closing client addr=" + remoteAddress + ": it sends " + size

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.Wish;
@@ -86,6 +87,27 @@ final class SmallPodIT {
                 assertThat(strangers.getLast().readText()).contains("NOAUTH");
             }
             assertThat(client.say("AUTH", "secret")).isEqualTo("OK");
+        } finally {
+            strangers.forEach(Wire::close);
+        }
+    }
+
+    @Test
+    void strangers_can_not_take_the_room_for_requests_from_clients() throws IOException {
+        List<Wire> strangers = new ArrayList<>();
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            client.say("CONFIG", "SET", "requirepass", "secret");
+            for (int i = 0; i < 400; i++) {
+                // Each holds room for the argument that it announces.
+                strangers.add(new Wire(node.port()).sendText("*1\r\n$16384\r\n"));
+            }
+
+            try (Wire last = new Wire(node.port())) {
+                assertThat(last.say("AUTH", "secret")).isEqualTo("OK");
+                await().until(() -> last.say("CLIENT", "LIST").lines().count() < 300);
+                assertThat(last.say("SET", "key", "x".repeat(1_000_000))).isEqualTo("OK");
+            }
         } finally {
             strangers.forEach(Wire::close);
         }
