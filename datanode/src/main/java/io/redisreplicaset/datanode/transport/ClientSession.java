@@ -16,35 +16,24 @@ import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One client's connection: finds requests in what arrives, lets the engine run them, and writes what it is given.
 final class ClientSession extends ChannelInboundHandlerAdapter implements Connection, OwnerLoop.Unflushed {
-    /// A request that tells of so much gets a buffer for all of it at once; that of a larger one grows as it arrives.
-    private static final int BELIEVED_BYTES = 4 * 1024 * 1024;
-
     /// A larger reply is copied into several buffers: those leave no holes, and each is free as soon as it has left.
     private static final int PIECE_BYTES = 256 * 1024;
-
-    /// The heap that an argument takes beside its bytes, until its command is over. An empty one has six bytes.
-    private static final int ARGUMENT_BYTES = 48;
 
     private final Engine engine;
     private final OwnerLoop owner;
     private final RequestParser parser = new RequestParser();
+    private final PendingInput pending;
     private final OutputGuard outputGuard;
     private final ReadSwitch readSwitch = new ReadSwitch();
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable Client client;
 
-    /// The beginning of a request whose end has not arrived.
-    private byte[] pending = new byte[0];
-
-    private int pendingLength;
-    private long argumentsBytes;
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isClosing;
@@ -58,6 +47,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     ClientSession(Engine engine, OwnerLoop owner) {
         this.engine = engine;
         this.owner = owner;
+        this.pending = new PendingInput(engine.clients().requestRoom(), parser, this::hasRoomFor);
         this.outputGuard = new OutputGuard(engine);
     }
 
@@ -87,13 +77,15 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
                 return;
             }
             isReading = true;
-            if (pendingLength == 0 && count <= owner.scratch().length) {
+            if (pending.length() == 0 && count <= owner.scratch().length) {
                 byte[] scratch = owner.scratch();
                 bytes.readBytes(scratch, 0, count);
                 int used = waits(client) ? 0 : runRequests(client, scratch, count);
-                keep(scratch, used, count);
+                if (!isClosing) {
+                    pending.keep(scratch, used, count);
+                }
             } else {
-                append(bytes, count);
+                pending.append(bytes, count);
                 if (!isClosing && !waits(client)) {
                     runPending(client);
                 }
@@ -159,53 +151,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     }
 
     private void runPending(Client itsClient) {
-        int used = runRequests(itsClient, pending, pendingLength);
-        if (used > 0) {
-            System.arraycopy(pending, used, pending, 0, pendingLength - used);
-            pendingLength -= used;
-        }
-        if (pendingLength == 0) {
-            replacePending(new byte[0]);
-            parser.reset();
-            countArguments();
-        }
-    }
-
-    private void keep(byte[] source, int from, int to) {
-        int length = to - from;
-        if (length > 0 && !isClosing && hasRoomFor(sizeFor(length), true)) {
-            byte[] next = new byte[sizeFor(length)];
-            System.arraycopy(source, from, next, 0, length);
-            replacePending(next);
-            pendingLength = length;
-        }
-    }
-
-    private void append(ByteBuf bytes, int count) {
-        int needed = pendingLength + count;
-        if (needed > pending.length) {
-            int size = sizeFor(needed);
-            if (!hasRoomFor(size, false)) {
-                return;
-            }
-            replacePending(Arrays.copyOf(pending, size));
-        }
-        bytes.readBytes(pending, pendingLength, count);
-        pendingLength = needed;
-    }
-
-    /// Twice as much as there was, but not more than the request that is being read is known to need. Where there is
-    /// little room left, it is what has arrived.
-    private int sizeFor(int needed) {
-        long missing = parser.bytesMissing(needed);
-        long known = missing > 1 ? needed + missing : needed;
-        if (parser.parsedBytes() > PIECE_BYTES) {
-            // A request of many arguments does not tell its length, and would be copied whole with every read.
-            known = Math.max(known, parser.parsedBytes() * 5L / 4);
-        }
-        long size = Math.max(needed, Math.min(known, Math.max(pending.length * 2L, BELIEVED_BYTES)));
-        boolean hasRoom = engine.clients().requestRoom().has(size);
-        return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
+        pending.drop(runRequests(itsClient, pending.bytes(), pending.length()));
     }
 
     private boolean hasRoomFor(long size, boolean isSmall) {
@@ -221,28 +167,15 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         return false;
     }
 
-    private void replacePending(byte[] next) {
-        engine.clients().requestRoom().resized(pending.length, next.length);
-        pending = next;
-    }
-
-    private void countArguments() {
-        long bytes = pendingLength == 0 ? 0 : (long) parser.parsedArguments() * ARGUMENT_BYTES;
-        if (bytes <= argumentsBytes || hasRoomFor(bytes - argumentsBytes, bytes < OwnerLoop.READ_BYTES)) {
-            engine.clients().requestRoom().resized(argumentsBytes, bytes);
-            argumentsBytes = bytes;
-        }
-    }
-
     private void boundPending(Client itsClient) {
-        countArguments();
+        pending.countArguments();
         // Requests that pile up because this node slows their client down are not the client's fault.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
-        if (pendingLength - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+        if (pending.length() - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
             engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
                     + remoteAddress);
             close();
-        } else if (itsClient.isParked() && pendingLength > MAX_BYTES_AHEAD) {
+        } else if (itsClient.isParked() && pending.length() > MAX_BYTES_AHEAD) {
             readMore(false, StopReason.SENT_AHEAD);
         }
     }
@@ -251,7 +184,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     public void resume() {
         readMore(true, StopReason.SENT_AHEAD);
         Client itsClient = client;
-        if (itsClient != null && pendingLength > 0 && !isClosing) {
+        if (itsClient != null && pending.length() > 0 && !isClosing) {
             runPending(itsClient);
         }
         if (readSwitch.hasEnded()) {
@@ -274,9 +207,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             engine.disconnected(itsClient);
         }
         isClosing = true;
-        pendingLength = 0;
-        replacePending(new byte[0]);
-        countArguments();
+        pending.drop(pending.length());
     }
 
     @Override
@@ -408,7 +339,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public int inputBytes() {
-        return pendingLength;
+        return pending.length();
     }
 
     @Override
@@ -418,7 +349,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public int freeInputBytes() {
-        return pending.length - pendingLength;
+        return pending.bytes().length - pending.length();
     }
 
     @Override

@@ -1,0 +1,109 @@
+package io.redisreplicaset.datanode.transport;
+
+import io.netty.buffer.ByteBuf;
+import io.redisreplicaset.datanode.command.RequestRoom;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import java.util.Arrays;
+
+/// What a client has sent and the node has not run yet: a request whose end is missing, or those behind one that waits.
+/// All of it counts in the [RequestRoom].
+final class PendingInput {
+    /// A request that tells of so much gets a buffer for all of it at once; that of a larger one grows as it arrives.
+    private static final int BELIEVED_BYTES = 4 * 1024 * 1024;
+
+    /// The heap that an argument takes beside its bytes, until its command is over. An empty one has six bytes.
+    private static final int ARGUMENT_BYTES = 48;
+
+    private static final int LONG_REQUEST_BYTES = 256 * 1024;
+
+    interface Sender {
+        /// Whether this client may take so much more. One that may not is closed.
+        boolean hasRoomFor(long bytes, boolean isSmall);
+    }
+
+    private final RequestRoom room;
+    private final RequestParser parser;
+    private final Sender sender;
+    private byte[] pending = new byte[0];
+    private int pendingLength;
+    private long argumentsBytes;
+
+    PendingInput(RequestRoom room, RequestParser parser, Sender sender) {
+        this.room = room;
+        this.parser = parser;
+        this.sender = sender;
+    }
+
+    byte[] bytes() {
+        return pending;
+    }
+
+    int length() {
+        return pendingLength;
+    }
+
+    /// Forgets the first bytes.
+    void drop(int count) {
+        if (count > 0) {
+            pendingLength -= count;
+            System.arraycopy(pending, count, pending, 0, pendingLength);
+        }
+        if (pendingLength == 0) {
+            replacePending(new byte[0]);
+            parser.reset();
+            countArguments();
+        }
+    }
+
+    /// Keeps the rest of a read, while nothing else is pending.
+    void keep(byte[] source, int from, int to) {
+        int length = to - from;
+        if (length > 0 && sender.hasRoomFor(sizeFor(length), true)) {
+            byte[] next = new byte[sizeFor(length)];
+            System.arraycopy(source, from, next, 0, length);
+            replacePending(next);
+            pendingLength = length;
+        }
+    }
+
+    void append(ByteBuf bytes, int count) {
+        int needed = pendingLength + count;
+        if (needed > pending.length) {
+            int size = sizeFor(needed);
+            if (!sender.hasRoomFor(size, false)) {
+                return;
+            }
+            replacePending(Arrays.copyOf(pending, size));
+        }
+        bytes.readBytes(pending, pendingLength, count);
+        pendingLength = needed;
+    }
+
+    /// Twice as much as there was, but not more than the request that is being read is known to need. Where there is
+    /// little room left, it is what has arrived.
+    private int sizeFor(int needed) {
+        long missing = parser.bytesMissing(needed);
+        long known = missing > 1 ? needed + missing : needed;
+        if (parser.parsedBytes() > LONG_REQUEST_BYTES) {
+            // A request of many arguments does not tell its length, and would be copied whole with every read.
+            known = Math.max(known, parser.parsedBytes() * 5L / 4);
+        }
+        long size = Math.max(needed, Math.min(known, Math.max(pending.length * 2L, BELIEVED_BYTES)));
+        boolean hasRoom = room.has(size);
+        return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
+    }
+
+    private void replacePending(byte[] next) {
+        room.resized(pending.length, next.length);
+        pending = next;
+    }
+
+    /// Counts the arguments that the parser has found of an unfinished request, too.
+    void countArguments() {
+        long bytes = pendingLength == 0 ? 0 : (long) parser.parsedArguments() * ARGUMENT_BYTES;
+        if (bytes <= argumentsBytes || sender.hasRoomFor(bytes - argumentsBytes, bytes < OwnerLoop.READ_BYTES)) {
+            room.resized(argumentsBytes, bytes);
+            argumentsBytes = bytes;
+        }
+    }
+}
