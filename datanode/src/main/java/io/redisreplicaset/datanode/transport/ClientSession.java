@@ -16,34 +16,28 @@ import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// One client's connection: finds requests in what arrives, lets the engine run them, and writes what it is given.
 final class ClientSession extends ChannelInboundHandlerAdapter implements Connection, OwnerLoop.Unflushed {
-    /// A request that tells of so much gets a buffer for all of it at once; that of a larger one grows as it arrives.
-    private static final int BELIEVED_BYTES = 4 * 1024 * 1024;
-
     /// A larger reply is copied into several buffers: those leave no holes, and each is free as soon as it has left.
     private static final int PIECE_BYTES = 256 * 1024;
 
     private final Engine engine;
     private final OwnerLoop owner;
     private final RequestParser parser = new RequestParser();
+    private final PendingInput pending;
     private final OutputGuard outputGuard;
     private final ReadSwitch readSwitch = new ReadSwitch();
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable Client client;
 
-    /// The beginning of a request whose end has not arrived.
-    private byte[] pending = new byte[0];
-
-    private int pendingLength;
     private boolean isReading;
     private boolean isUnflushed;
     private boolean isClosing;
+    private boolean isGone;
     private boolean isPassedOn;
     private boolean isOnIoThread;
     private String remoteAddress = "?:0";
@@ -53,6 +47,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     ClientSession(Engine engine, OwnerLoop owner) {
         this.engine = engine;
         this.owner = owner;
+        this.pending = new PendingInput(engine.clients().requestRoom(), parser, this::hasRoomFor);
         this.outputGuard = new OutputGuard(engine);
     }
 
@@ -82,13 +77,15 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
                 return;
             }
             isReading = true;
-            if (pendingLength == 0 && count <= owner.scratch().length) {
+            if (pending.length() == 0 && count <= owner.scratch().length) {
                 byte[] scratch = owner.scratch();
                 bytes.readBytes(scratch, 0, count);
                 int used = waits(client) ? 0 : runRequests(client, scratch, count);
-                keep(scratch, used, count);
+                if (!isClosing) {
+                    pending.keep(scratch, used, count);
+                }
             } else {
-                append(bytes, count);
+                pending.append(bytes, count);
                 if (!isClosing && !waits(client)) {
                     runPending(client);
                 }
@@ -149,58 +146,18 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             at = to;
         }
         engine.endBurst(itsClient);
+        parser.forgetRequest();
         return at;
     }
 
     private void runPending(Client itsClient) {
-        int used = runRequests(itsClient, pending, pendingLength);
-        // During a long script the connection may have gone, and its buffer with it.
-        if (used > 0 && client != null) {
-            System.arraycopy(pending, used, pending, 0, pendingLength - used);
-            pendingLength -= used;
-        }
-        if (pendingLength == 0) {
-            replacePending(new byte[0]);
-            parser.reset();
-        }
-    }
-
-    private void keep(byte[] source, int from, int to) {
-        int length = to - from;
-        if (length > 0 && !isClosing && hasRoomFor(length, true)) {
-            byte[] next = new byte[sizeFor(length)];
-            System.arraycopy(source, from, next, 0, length);
-            replacePending(next);
-            pendingLength = length;
-        }
-    }
-
-    private void append(ByteBuf bytes, int count) {
-        int needed = pendingLength + count;
-        if (needed > pending.length) {
-            int size = sizeFor(needed);
-            if (!hasRoomFor(size, false)) {
-                return;
-            }
-            replacePending(Arrays.copyOf(pending, size));
-        }
-        bytes.readBytes(pending, pendingLength, count);
-        pendingLength = needed;
-    }
-
-    /// Twice as much as there was, but not more than the request that is being read is known to need. Where there is
-    /// little room left, it is what has arrived.
-    private int sizeFor(int needed) {
-        long missing = parser.bytesMissing(needed);
-        long known = missing > 1 ? needed + missing : needed;
-        long size = Math.max(needed, Math.min(known, Math.max(pending.length * 2L, BELIEVED_BYTES)));
-        boolean hasRoom = engine.clients().requestRoom().has(size);
-        return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
+        pending.drop(runRequests(itsClient, pending.bytes(), pending.length()));
     }
 
     private boolean hasRoomFor(long size, boolean isSmall) {
         RequestRoom room = engine.clients().requestRoom();
-        if (isSmall ? room.hasForSmall(size) : room.has(size)) {
+        boolean isStranger = client != null && !client.isAuthenticated();
+        if ((isSmall ? room.hasForSmall(size) : room.has(size)) && (!isStranger || room.hasForStranger(size))) {
             return true;
         }
         engine.log("Closing client addr=" + remoteAddress + ": it sends " + size
@@ -210,19 +167,15 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         return false;
     }
 
-    private void replacePending(byte[] next) {
-        engine.clients().requestRoom().resized(pending.length, next.length);
-        pending = next;
-    }
-
     private void boundPending(Client itsClient) {
+        pending.countArguments();
         // Requests that pile up because this node slows their client down are not the client's fault.
         int excusedBytes = itsClient.waitsForReplies() ? MAX_BYTES_AHEAD : 0;
-        if (pendingLength - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
+        if (pending.length() - excusedBytes > engine.settings().whole(Directives.CLIENT_QUERY_BUFFER_BYTES)) {
             engine.log("Closing client that reached max query buffer length: id=" + itsClient.id() + " addr="
                     + remoteAddress);
             close();
-        } else if (itsClient.isParked() && pendingLength > MAX_BYTES_AHEAD) {
+        } else if (itsClient.isParked() && pending.length() > MAX_BYTES_AHEAD) {
             readMore(false, StopReason.SENT_AHEAD);
         }
     }
@@ -231,21 +184,30 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     public void resume() {
         readMore(true, StopReason.SENT_AHEAD);
         Client itsClient = client;
-        if (itsClient != null && pendingLength > 0 && !isClosing) {
+        if (itsClient != null && pending.length() > 0 && !isClosing) {
             runPending(itsClient);
+        }
+        if (readSwitch.hasEnded()) {
+            // The flush closes the connection, also where nothing was replied.
+            markUnflushed();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        if (readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
+            // The rest of a transaction may still subscribe: the engine forgets the client behind that.
+            isGone = true;
+            close();
+            return;
+        }
         Client itsClient = client;
         if (itsClient != null) {
             client = null;
             engine.disconnected(itsClient);
         }
         isClosing = true;
-        pendingLength = 0;
-        replacePending(new byte[0]);
+        pending.drop(pending.length());
     }
 
     @Override
@@ -332,9 +294,6 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         if (event instanceof ChannelInputShutdownEvent) {
             readSwitch.end();
             flush();
-            if (!isPassedOn) {
-                close();
-            }
         }
     }
 
@@ -358,7 +317,12 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             return;
         }
         engine.recount(itsClient);
-        if (readSwitch.hasEnded() && !waits(itsClient) && itsClient.heldBytes() == 0) {
+        if (!readSwitch.hasEnded() || itsClient.waitsForEndOfTurn()) {
+            return;
+        }
+        if (!isPassedOn) {
+            close();
+        } else if (!waits(itsClient) && itsClient.heldBytes() == 0) {
             closeAfterFlush();
         }
     }
@@ -375,7 +339,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public int inputBytes() {
-        return pendingLength;
+        return pending.length();
     }
 
     @Override
@@ -385,7 +349,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public int freeInputBytes() {
-        return pending.length - pendingLength;
+        return pending.bytes().length - pending.length();
     }
 
     @Override
@@ -396,7 +360,9 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         }
         if (wanted && why == StopReason.LONG_SCRIPT) {
             owner.tasks().execute(() -> {
-                if (client != null && !client.isClosing() && !waits(client)) {
+                if (isGone) {
+                    channelInactive(context());
+                } else if (client != null && !client.isClosing() && !waits(client)) {
                     resume();
                 }
             });
@@ -415,6 +381,10 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void close() {
         isClosing = true;
+        if (client != null) {
+            // The engine hears of the end later, and must not serve a waiting request until then.
+            client.closeAfterReply();
+        }
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
             ChannelActions.close(ctx);

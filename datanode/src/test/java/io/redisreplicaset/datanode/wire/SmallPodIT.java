@@ -1,12 +1,16 @@
 package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,5 +75,68 @@ final class SmallPodIT {
             assertThat(client.say("EXEC")).startsWith("-OOM one script");
             assertThat(client.say("DBSIZE")).isEqualTo("0");
         });
+    }
+
+    @Test
+    void strangers_leave_nothing_of_their_long_lines_on_the_heap() throws IOException {
+        List<Wire> strangers = new ArrayList<>();
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            client.say("CONFIG", "SET", "requirepass", "secret");
+            for (int i = 0; i < 400; i++) {
+                strangers.add(new Wire(node.port()).sendText("DEL" + " a".repeat(16_384) + "\r\n"));
+                assertThat(strangers.getLast().readText()).contains("NOAUTH");
+            }
+            assertThat(client.say("AUTH", "secret")).isEqualTo("OK");
+        } finally {
+            strangers.forEach(Wire::close);
+        }
+    }
+
+    @Test
+    void elements_are_refused_before_their_copies_fill_the_heap() throws IOException {
+        String element = "x".repeat(6_000_000);
+
+        assertReplicated(client -> {
+            assertThat(client.say("XADD", "stream", "1-1", "field", element + element))
+                    .startsWith("-OOM 'xadd' may bring");
+            assertThat(client.say("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
+        });
+    }
+
+    @Test
+    void a_client_that_sends_millions_of_empty_arguments_is_closed() throws IOException {
+        try (NodeProcess node = node("node");
+                Wire client = node.wire()) {
+            try {
+                client.sendText("*1900002\r\n$5\r\nRPUSH\r\n" + "$0\r\n\r\n".repeat(1_900_001));
+            } catch (UncheckedIOException closed) {
+                // It need not get to its end.
+            }
+
+            node.awaitLog("Closing client");
+            assertThat(node.info("role")).isEqualTo("master");
+        }
+    }
+
+    @Test
+    void strangers_can_not_take_the_room_for_requests_from_clients() throws IOException {
+        List<Wire> strangers = new ArrayList<>();
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            client.say("CONFIG", "SET", "requirepass", "secret");
+            for (int i = 0; i < 400; i++) {
+                // Each holds room for the argument that it announces.
+                strangers.add(new Wire(node.port()).sendText("*1\r\n$16384\r\n"));
+            }
+
+            try (Wire last = new Wire(node.port())) {
+                assertThat(last.say("AUTH", "secret")).isEqualTo("OK");
+                await().until(() -> last.say("CLIENT", "LIST").lines().count() < 300);
+                assertThat(last.say("SET", "key", "x".repeat(1_000_000))).isEqualTo("OK");
+            }
+        } finally {
+            strangers.forEach(Wire::close);
+        }
     }
 }

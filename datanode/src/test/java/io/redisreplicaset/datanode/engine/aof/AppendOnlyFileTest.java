@@ -54,6 +54,48 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void with_no_appendfsync_on_rewrite_nothing_is_fsynced_while_a_base_is_written() {
+        AofNode aof = AofNode.alone(folder, "no-appendfsync-on-rewrite yes");
+        aof.walker.hangs = true;
+        aof.ask("BGREWRITEAOF");
+        int before = aof.volume.syncs;
+
+        assertThat(aof.client.send("SET a 1")).isEqualTo("+OK");
+        aof.pass(1500);
+        assertThat(aof.volume.syncs).isEqualTo(before);
+
+        aof.walker.hangs = false;
+        aof.pass(100);
+        assertThat(aof.client.send("SET a 2")).as("waits for its fsync again").isEmpty();
+    }
+
+    @Test
+    void each_second_with_a_write_gets_one_timestamp() throws IOException {
+        AofNode aof = AofNode.alone(folder, "aof-timestamp-enabled yes");
+        long second = aof.node.clock.unixMillis() / 1000;
+
+        aof.ask("INCR a");
+        aof.ask("INCR a");
+        aof.pass(3000);
+        aof.ask("INCR a");
+
+        assertThat(Files.readAllLines(aof.part("1.incr.aof")))
+                .filteredOn(line -> line.startsWith("#TS:"))
+                .containsExactly("#TS:" + second, "#TS:" + (second + 3));
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"3\"");
+    }
+
+    @Test
+    void memory_stats_counts_the_changes_that_are_not_written_yet() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+
+        aof.client.send("SET a 1");
+
+        // SELECT 0 takes 23 bytes, and the write 27.
+        assertThat(aof.client.send("MEMORY STATS")).containsPattern("aof.buffer\\W+50\\b");
+    }
+
+    @Test
     void waitaof_has_the_file_fsynced_whatever_the_policy() {
         AofNode aof = AofNode.alone(folder, "appendfsync no");
         aof.client.send("SET a 1");
@@ -83,6 +125,29 @@ final class AppendOnlyFileTest {
         aof.volume.refuses = _ -> false;
         aof.pass(1000);
         assertThat(aof.ask("INCR a")).isEqualTo(":2");
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"2\"");
+    }
+
+    @Test
+    void a_rewrite_whose_base_has_filled_the_disk_gives_the_room_back() {
+        AofNode aof = AofNode.alone(folder, "appendfsync everysec");
+        Path base = folder.resolve("appendonlydir/temp-appendonly.aof.base-2");
+        aof.walker.hangs = true;
+        aof.ask("BGREWRITEAOF");
+        aof.client.send("INCR a");
+        aof.node.clock.advanceMillis(10);
+        aof.file.endOfTurn(aof.node.clock.nanos());
+        aof.walker.hangs = false;
+        aof.walker.run();
+        assertThat(base).exists();
+        aof.volume.refuses = call -> call.equals("write") && Files.exists(base);
+
+        for (int i = 0; i < 5; i++) {
+            aof.pass(1000);
+        }
+
+        assertThat(aof.ask("INCR a")).isEqualTo(":2");
+        aof.pass(1000);
         assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"2\"");
     }
 
@@ -121,6 +186,21 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void changes_that_wait_for_the_disk_share_the_heap_of_requests_that_wait() {
+        AofNode aof = AofNode.alone(folder);
+        var room = aof.node.core.clients().requestRoom();
+
+        aof.client.send("SET a " + "x".repeat(10_000));
+        assertThat(room.takenBytes()).isGreaterThan(10_000);
+        aof.settle();
+        assertThat(room.takenBytes()).isZero();
+
+        aof.client.send("SET a dropped");
+        aof.file.dataIsReplaced();
+        assertThat(room.takenBytes()).isZero();
+    }
+
+    @Test
     void what_an_upstream_sends_does_not_pile_up_before_a_full_disk() {
         AofNode aof = AofNode.alone(folder);
         aof.node.core.memoryUse().shares(new MemoryShares(1L << 30, 1 << 20, 1 << 20));
@@ -135,6 +215,16 @@ final class AppendOnlyFileTest {
         aof.pass(1000);
 
         assertThat(AofNode.alone(folder).ask("STRLEN a")).isEqualTo(":500000");
+    }
+
+    @Test
+    void without_a_history_too_a_script_changes_no_more_than_the_next_start_has_the_heap_for() {
+        AofNode aof = AofNode.alone(folder);
+        aof.node.core.propagation().closedWhile(() -> true);
+        aof.node.core.memoryUse().shares(new MemoryShares(1L << 30, 1 << 20, 1 << 20));
+
+        assertThat(aof.ask("EVAL " + "redis.call('incr','n');".repeat(3000) + " 0"))
+                .startsWith("-OOM one script or transaction changes more");
     }
 
     @Test
