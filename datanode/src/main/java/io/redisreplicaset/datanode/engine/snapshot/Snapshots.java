@@ -126,6 +126,10 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
                             + ProcessHandle.current().pid());
         }
         file.keepAs(core.settings().get(Directives.DB_FILENAME));
+        if (isBehindFlush) {
+            // To clients this save is a part of FLUSHALL, as in Redis. One that fails is tried again without a count.
+            core.stats().dirty = 0;
+        }
         saving = new Saving(file, core.stats().dirty, isBehindFlush);
         isBehindFlush = false;
         return true;

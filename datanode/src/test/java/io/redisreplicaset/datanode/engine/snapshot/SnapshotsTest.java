@@ -193,6 +193,19 @@ final class SnapshotsTest {
     }
 
     @Test
+    void the_count_of_changes_begins_anew_with_a_flush_and_not_some_time_after_it() {
+        node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
+        node.core.keyspace().clear();
+        disk.snapshots.allRemoved();
+        disk.snapshots.endOfTurn(node.clock.nanos());
+        node.core.stats().dirty++;
+
+        assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:1");
+        disk.turns(5);
+        assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:0");
+    }
+
+    @Test
     void whoever_saves_behind_a_flush_is_not_refused_for_the_save_that_nobody_asked_for() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         node.core.keyspace().clear();
