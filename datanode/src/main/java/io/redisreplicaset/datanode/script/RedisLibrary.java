@@ -203,7 +203,7 @@ final class RedisLibrary {
         if (call.count() != 1 || !(call.get(1) instanceof LuaString text)) {
             return Call.results(error(call.meter(), "ERR wrong number or type of arguments", false));
         }
-        String given = LINE_END.matcher(text.latin()).replaceFirst("");
+        String given = LINE_END.matcher(text.beforeNul()).replaceFirst("");
         String bare = given.startsWith("-") ? given.substring(1) : given;
         return Call.results(error(call.meter(), bare.indexOf(' ') < 0 ? "ERR " + bare : bare, false));
     }

@@ -184,7 +184,7 @@ final class BaseLibrary {
         if (base < 2 || base > 36) {
             throw call.badArgument(2, "base out of range");
         }
-        Double number = digits(text.latin().strip().toLowerCase(Locale.ROOT), (int) base);
+        Double number = digits(text.beforeNul().strip().toLowerCase(Locale.ROOT), (int) base);
         return Call.results(number == null ? LuaNil.NIL : LuaNumber.of(number));
     }
 

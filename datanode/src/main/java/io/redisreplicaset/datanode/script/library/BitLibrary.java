@@ -37,7 +37,7 @@ final class BitLibrary {
 
     private static LuaValue[] all(Call call, IntBinaryOperator operator) {
         int result = bits(call, 1);
-        for (int i = 2; i <= call.count(); i++) {
+        for (int i = call.count(); i > 1; i--) {
             result = operator.applyAsInt(result, bits(call, i));
         }
         return Call.result(result);

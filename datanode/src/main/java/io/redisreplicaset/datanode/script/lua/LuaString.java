@@ -73,4 +73,11 @@ public final class LuaString implements LuaValue {
     public String toString() {
         return latin();
     }
+
+    /// The same as [#latin], as far as a function of C would read it.
+    public String beforeNul() {
+        String text = latin();
+        int nul = text.indexOf(0);
+        return nul < 0 ? text : text.substring(0, nul);
+    }
 }

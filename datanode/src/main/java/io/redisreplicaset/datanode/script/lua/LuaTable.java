@@ -239,13 +239,14 @@ public final class LuaTable implements LuaValue {
                 return;
             }
         }
+        // Before the search, which would take an empty place for that of nil.
+        if (key.isNil()) {
+            throw new LuaError("table index is nil");
+        }
         int place = find(key);
         if (place != NONE) {
             values[place] = value;
             return;
-        }
-        if (key.isNil()) {
-            throw new LuaError("table index is nil");
         }
         if (key instanceof LuaNumber number && Double.isNaN(number.value())) {
             throw new LuaError("table index is NaN");

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.script.lua;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +125,7 @@ public final class NumberText {
         if (text.length() > MOST_TEXT_BYTES) {
             return null;
         }
-        String word = new String(text.bytes(), StandardCharsets.ISO_8859_1);
+        String word = text.beforeNul();
         int from = 0;
         int to = word.length();
         while (from < to && isBlank(word.charAt(from))) {
