@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.engine.ConfigChanges;
 import io.redisreplicaset.datanode.persistence.disk.DiskReason;
+import io.redisreplicaset.datanode.persistence.disk.FolderNames;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -52,9 +53,7 @@ record ConfigOnDisk(Path file, AwaitedFileWork disk) implements ConfigChanges.Co
                 written.force(true);
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
-                folder.force(true);
-            }
+            FolderNames.sync(file.toAbsolutePath().resolveSibling("."));
             return file;
         } catch (IOException refused) {
             // On a full disk half a file would only take what room is left.

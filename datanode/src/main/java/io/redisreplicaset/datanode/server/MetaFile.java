@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.membership.MalformedNodeMetaException;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.NodeMetaSlots;
 import io.redisreplicaset.datanode.persistence.disk.DiskReason;
+import io.redisreplicaset.datanode.persistence.disk.FolderNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -81,9 +82,7 @@ final class MetaFile implements MetaStore {
                 file.force(true);
             }
             Files.move(temporary, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-                directory.force(true);
-            }
+            FolderNames.sync(folder);
         } catch (IOException refused) {
             Files.deleteIfExists(temporary);
             throw new IOException(

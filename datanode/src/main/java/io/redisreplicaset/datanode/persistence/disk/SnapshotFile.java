@@ -113,8 +113,8 @@ public final class SnapshotFile {
 
     /// Makes the disk keep the new name.
     private static void syncFolder(Path target) throws IOException {
-        try (FileChannel folder = FileChannel.open(folderOf(target), StandardOpenOption.READ)) {
-            folder.force(true);
+        try {
+            FolderNames.sync(folderOf(target));
         } catch (IOException refused) {
             throw new IOException("can't fsync the folder of " + target + ": " + DiskReason.of(refused), refused);
         }

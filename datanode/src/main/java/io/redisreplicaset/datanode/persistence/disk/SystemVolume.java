@@ -49,9 +49,7 @@ public final class SystemVolume implements Volume {
 
     @Override
     public void syncFolder(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        FolderNames.sync(folder);
     }
 
     private record SystemFile(FileChannel channel) implements OpenFile {

@@ -24,6 +24,7 @@
 /// | `LinuxCalls` | what Java can't tell Linux |
 /// | [SnapshotBlocks] | the bytes of a snapshot on their way in, block after block |
 /// | `AwaitedSnapshotBlocks` | the same, read on the thread that takes them |
+/// | [FolderNames] | the fsync of a folder |
 ///
 /// The owner of the data never waits here, but for SAVE, the end of the process, and when the append-only file is
 /// opened or turned off.
