@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.WatchTable;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -181,6 +182,16 @@ public final class EngineCore {
 
     public Propagation propagation() {
         return propagation;
+    }
+
+    /// Drops all keys and functions for others to be loaded, and tells the clients that watch or track keys.
+    public void dropData() {
+        for (Database database : keyspace.databases()) {
+            watches.replaced(database, null, clock.unixMillis());
+        }
+        invalidations.allChanged();
+        keyspace.clear();
+        functions.libraries().clear();
     }
 
     public Journal journal() {

@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.engine.aof;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.persistence.aof.CommandReader;
 import io.redisreplicaset.datanode.persistence.aof.Seal;
 import io.redisreplicaset.datanode.persistence.disk.AofFolder;
@@ -59,12 +58,7 @@ final class AofReplay {
     }
 
     void dropData() {
-        for (Database database : core.keyspace().databases()) {
-            core.watches().replaced(database, null, core.clock().unixMillis());
-        }
-        core.invalidations().allChanged();
-        core.keyspace().clear();
-        core.functions().libraries().clear();
+        core.dropData();
         core.keyspace().endCommand();
     }
 

@@ -5,7 +5,6 @@ import io.redisreplicaset.datanode.engine.HistoryPlace;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
 import io.redisreplicaset.datanode.engine.snapshot.LoadedFacts;
-import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 
@@ -56,17 +55,8 @@ final class UpstreamTarget {
         // Whoever still reads the data as they were would keep their memory from being freed.
         core.keyspace().memory().endSnapshot();
         lineage.forget();
-        clear();
+        core.dropData();
         isEmptied = true;
-    }
-
-    private void clear() {
-        for (Database database : core.keyspace().databases()) {
-            core.watches().replaced(database, null, core.clock().unixMillis());
-        }
-        core.invalidations().allChanged();
-        core.keyspace().clear();
-        core.functions().libraries().clear();
     }
 
     /// Why the snapshot may not take the place of the data; empty where it may.
@@ -107,7 +97,7 @@ final class UpstreamTarget {
     void failed() {
         show();
         if (isEmptied) {
-            clear();
+            core.dropData();
             if (membership.isMember()) {
                 membership.historyGivenUp();
             }
