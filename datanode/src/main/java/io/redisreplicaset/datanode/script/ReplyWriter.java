@@ -57,8 +57,7 @@ final class ReplyWriter {
     private void table(LuaTable table) {
         if (table.get("err") instanceof LuaString text) {
             // An error is text, which ends at a NUL.
-            int nul = text.latin().indexOf(0);
-            LuaString shown = nul < 0 ? text : LuaString.of(text.latin().substring(0, nul));
+            LuaString shown = LuaString.of(text.beforeNul());
             line('-', shown);
             host.answersError(shown.latin(), table.get(RedisLibrary.IS_COUNTED).isTrue());
         } else if (table.get("ok") instanceof LuaString text) {

@@ -187,9 +187,7 @@ final class Formatting {
             result.add(text);
             return;
         }
-        String latin = text.latin();
-        int end = latin.indexOf(0);
-        String shown = end < 0 ? latin : latin.substring(0, end);
+        String shown = text.beforeNul();
         boolean isCut = precision != NO_PRECISION && shown.length() > precision;
         result.add(padded(isCut ? shown.substring(0, precision) : shown));
     }
