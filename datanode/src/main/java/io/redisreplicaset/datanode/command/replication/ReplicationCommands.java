@@ -24,7 +24,7 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 /// REPLICAOF, FAILOVER, PSYNC, REPLCONF, ROLE, WAIT, WAITAOF, and REPLICASET for nodes of a set.
 public final class ReplicationCommands {
     /// Longer than any process lives, and still a number of nanoseconds.
-    static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;
+    private static final long LONGEST_WAIT_MILLIS = 4_000_000_000_000L;
 
     private ReplicationCommands() {}
 
@@ -101,16 +101,21 @@ public final class ReplicationCommands {
                             + " is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.");
         }
         long wanted = in.whole(1);
-        long timeoutMillis = Math.min(in.timeoutMillis(2), LONGEST_WAIT_MILLIS);
+        long deadline = deadlineNanos(in, 2);
         long offset = in.client().lastWriteOffset();
         int reached = replication.replicasAt(offset);
         if (reached >= wanted || in.client().transaction() != null || in.isInTransaction()) {
             in.reply().integer(reached);
             return;
         }
-        long deadline = timeoutMillis == 0 ? Long.MAX_VALUE : in.nowNanos() + timeoutMillis * 1_000_000;
         in.client().park(new Parking.ForAcks(new Copies(replication, offset, wanted), deadline));
         replication.requestAcks();
+    }
+
+    /// The end of a wait whose timeout is the argument at `index`.
+    static long deadlineNanos(Invocation in, int index) {
+        long timeoutMillis = Math.min(in.timeoutMillis(index), LONGEST_WAIT_MILLIS);
+        return timeoutMillis == 0 ? Long.MAX_VALUE : in.nowNanos() + timeoutMillis * 1_000_000;
     }
 
     /// What WAIT waits for.

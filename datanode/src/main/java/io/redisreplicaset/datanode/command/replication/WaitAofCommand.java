@@ -27,7 +27,7 @@ final class WaitAofCommand implements Parking.LateAnswer {
     static void run(Invocation in) {
         boolean wantsLocal = in.whole(1, 0, 1, "ERR value is out of range, value must between 0 and 1") == 1;
         int replicas = (int) in.whole(2, 0, Integer.MAX_VALUE, "ERR value is out of range, must be positive");
-        long timeoutMillis = Math.min(in.timeoutMillis(3), ReplicationCommands.LONGEST_WAIT_MILLIS);
+        long deadline = ReplicationCommands.deadlineNanos(in, 3);
         if (in.node().replication().isReplica()) {
             throw new ErrorReply("ERR WAITAOF cannot be used with replica instances.");
         }
@@ -39,7 +39,6 @@ final class WaitAofCommand implements Parking.LateAnswer {
             wait.write(in.reply());
             return;
         }
-        long deadline = timeoutMillis == 0 ? Long.MAX_VALUE : in.nowNanos() + timeoutMillis * 1_000_000;
         in.client().park(new Parking.ForAcks(wait, deadline));
     }
 
