@@ -168,6 +168,9 @@ final class Failover {
     }
 
     void endOfTurn(long nowNanos) {
+        if (!isUnderWay()) {
+            return; // the first run of a switch over types generates a class, which no start should wait for
+        }
         switch (stage) {
             case Stage.None _ -> {}
             case Stage.Waiting(FailoverOrder order, long since) -> take(order.next(candidates(), nowNanos - since));
