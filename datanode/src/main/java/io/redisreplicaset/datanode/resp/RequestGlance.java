@@ -9,7 +9,6 @@ public final class RequestGlance {
     private static final int MOST_ARGUMENTS = 256;
     /// A longer request comes in many reads, and would be walked through from its beginning with each.
     private static final int MOST_WALKED_ARGUMENTS = 4096;
-    private static final byte[] NOTHING = {};
 
     private final Request request = new Request();
     private int at;
@@ -21,7 +20,7 @@ public final class RequestGlance {
 
     /// Lets go of the buffer, which may be a large one.
     public void forget() {
-        request.begin(NOTHING);
+        request.trim(MOST_ARGUMENTS);
     }
 
     /// Looks at the request that begins at `from`.

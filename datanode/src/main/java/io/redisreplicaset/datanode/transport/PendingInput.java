@@ -58,8 +58,12 @@ final class PendingInput {
     /// Keeps the rest of a read, while nothing else is pending.
     void keep(byte[] source, int from, int to) {
         int length = to - from;
-        if (length > 0 && sender.hasRoomFor(sizeFor(length), true)) {
-            byte[] next = new byte[sizeFor(length)];
+        if (length == 0) {
+            return;
+        }
+        int size = sizeFor(length);
+        if (sender.hasRoomFor(size, true)) {
+            byte[] next = new byte[size];
             System.arraycopy(source, from, next, 0, length);
             replacePending(next);
             pendingLength = length;
