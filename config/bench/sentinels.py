@@ -15,6 +15,7 @@ import time
 from resp import Connection, Refused
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+RRS = ROOT / "operator/target/dist/bin/rrs"
 RECIPE = ROOT / "config/samples/compose-style"
 SERVERS = {"ours": ROOT / "datanode/target/dist/bin/rrs-node", "redis": "redis-server"}
 SENTINELS = {"ours": ROOT / "datanode/target/dist/bin/rrs-sentinel", "redis": "redis-sentinel"}
@@ -48,6 +49,14 @@ def wait_until(what, condition, pause=0.05):
                 return
         time.sleep(pause)
     sys.exit(f"gave up after {PATIENCE_SECONDS} s: {what}")
+
+
+def local_set_command(folder, port, name, spec):
+    """Writes a set's manifest into the folder, and returns the command that runs the set there."""
+    manifest = pathlib.Path(folder, "set.yaml")
+    manifest.write_text("apiVersion: redisreplicaset.io/v1alpha1\nkind: RedisReplicaSet\n"
+                        f"metadata: {{name: {name}}}\nspec: {{{spec}}}\n")
+    return [RRS, "local", manifest, "--dir", folder, "--port", str(port), "--plain"]
 
 
 def fields(reply):
@@ -165,9 +174,7 @@ class LocalSet(Watched):
     def start(self):
         ports = free_ports(115)
         self.server_ports, self.sentinel_ports = ports[10:13], ports[60:63]
-        (self.folder / "set.yaml").write_text("apiVersion: redisreplicaset.io/v1alpha1\nkind: RedisReplicaSet\n"
-                                              f"metadata: {{name: {NAME}}}\nspec: {{replicas: 3}}\n")
-        self.run(ports[0], ROOT / "operator/target/dist/bin/rrs", "local", "set.yaml", "--dir", ".", "--port", ports[0], "--plain")
+        self.run(ports[0], *local_set_command(self.folder, ports[0], NAME, "replicas: 3"))
         self.heal()
 
     def is_whole(self):
