@@ -1,11 +1,8 @@
 package io.redisreplicaset.datanode.wire;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,19 +42,6 @@ final class IoThreadsIT {
             replica.awaitSyncedWith(node);
             assertThat(replica.digest()).isEqualTo(node.digest());
             assertThat(node.info("io_threads_active")).isEqualTo("1");
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"1", "3"})
-    void a_client_that_ends_its_side_behind_a_request_is_answered(String threads) throws IOException {
-        try (Server node = node(threads);
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
-            socket.setSoTimeout((int) Server.PATIENCE.toMillis());
-            socket.getOutputStream().write("DEBUG SLEEP 0.05\r\n".getBytes(US_ASCII));
-            socket.shutdownOutput();
-
-            assertThat(socket.getInputStream()).hasContent("+OK\r\n");
         }
     }
 

@@ -32,6 +32,15 @@ final class LeavingClientsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
+    void a_client_that_ends_its_side_behind_a_request_is_answered(String threads) throws IOException {
+        try (Server node = node(threads);
+                Socket socket = sendAndEnd(node, "DEBUG SLEEP 0.05\r\n")) {
+            assertThat(socket.getInputStream()).hasContent("+OK\r\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
     void scripts_before_the_end_of_the_requests_are_run_and_answered(String threads) throws IOException {
         String scripts = "EVAL \"return redis.call('incr','n')\" 0\r\n".repeat(3);
         try (Server node = node(threads)) {
