@@ -32,7 +32,7 @@ public interface AppendOnlyControl {
 
     /// The process is about to end: waits until the disk has all changes, or has refused them.
     ///
-    /// @param mayWriteBase where the file lacks its base
+    /// @param mayWriteBase where the file lacks its base, or the disk refuses the last changes of a member
     void flushForExit(boolean mayWriteBase);
 
     /// Of an engine that has no disk.

@@ -187,9 +187,15 @@ public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, Info
 
     @Override
     public void flushForExit(boolean mayWriteBase) {
+        boolean writesBase = mayWriteBase && !writer.isNew() && !core.isLoading();
         if (writer.stage() == Stage.LISTED) {
             flush();
-        } else if (writer.stage() != Stage.OFF && mayWriteBase && !writer.isNew() && !core.isLoading()) {
+        }
+        if (writesBase && ports.isMember && writer.isStuck()) {
+            // The next start prefers this file to the final snapshot, and a base may fit where the changes do not.
+            writer.awaitBase(core.journal().trouble());
+        }
+        if (writesBase && (writer.stage() == Stage.WITHOUT_BASE || writer.stage() == Stage.UNLISTED)) {
             rewrites.completeNow();
         }
     }

@@ -289,6 +289,20 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void changes_that_the_increment_has_no_room_for_are_in_a_base_before_the_process_ends() {
+        AofNode aof = AofNode.member(folder, "appendfsync everysec");
+        aof.volume.refuses =
+                call -> call.equals("write") && aof.part("1.incr.aof").toFile().length() > 5000;
+        assertThat(aof.client.send("SET a " + "x".repeat(20_000))).isEqualTo("+OK");
+
+        aof.file.flushForExit(true);
+
+        AofNode next = AofNode.member(folder);
+        assertThat(next.ask("STRLEN a")).isEqualTo(":20000");
+        assertThat(next.offset()).isEqualTo(aof.offset());
+    }
+
+    @Test
     void a_member_does_not_leave_a_file_behind_that_is_older_than_its_data() {
         assertThat(AofNode.member(folder, "appendonly no").ask("BGREWRITEAOF")).contains("a member of a set");
         assertThat(AofNode.member(folder).ask("CONFIG SET appendonly no")).contains("a member of a set");
