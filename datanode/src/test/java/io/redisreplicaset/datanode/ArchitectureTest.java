@@ -27,7 +27,8 @@ final class ArchitectureTest {
             row("failure"),
             row("config", "text"),
             row("resp", "text"),
-            row("memory"),
+            row("linux"),
+            row("memory", "linux"),
             row("structure", "memory"),
             row("value", "memory", "structure", "text"),
             row("keyspace", "memory", "structure", "text", "value"),
@@ -35,7 +36,7 @@ final class ArchitectureTest {
             row("acl", "resp", "text"),
             row("replication", "login", "resp"),
             row("membership", "replication"),
-            row("persistence", "failure", "keyspace", "resp", "text", "value"),
+            row("persistence", "failure", "keyspace", "linux", "resp", "text", "value"),
             row("script", "resp", "text"),
             row("sentinel", "config", "membership", "resp", "text"),
             row(

@@ -1,14 +1,8 @@
 package io.redisreplicaset.datanode.memory;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
+import io.redisreplicaset.datanode.linux.CFunction;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 
 /// The calls of Linux that the data need. Their numbers are the same on x86-64 and on ARM.
 @SuppressWarnings("restricted") // the node's launcher and its tests allow native access
@@ -18,117 +12,79 @@ final class LinuxMemory {
     private static final int PRIVATE_ANONYMOUS = 0x2 | 0x20;
     private static final int NO_RESERVE = 0x4000;
     private static final int DONT_NEED = 4;
+    private static final int HUGE_PAGES = 14;
     private static final int NO_HUGE_PAGES = 15;
+    private static final int COLD = 20;
+    private static final int POPULATE_WRITE = 23;
 
-    /// What addresses are aligned to: a huge page, so that the choice is still open.
+    /// What addresses are aligned to: a huge page.
     private static final long ALIGNMENT = 2L << 20;
 
-    private static final Linker LINKER = Linker.nativeLinker();
-    private static final MemoryLayout CALL_STATE = Linker.Option.captureStateLayout();
-    private static final long ERRNO = CALL_STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
-
-    private static final MethodHandle MMAP = call(
-            "mmap", FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG));
-    private static final MethodHandle MUNMAP = call("munmap", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG));
-    private static final MethodHandle MPROTECT =
-            call("mprotect", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-    private static final MethodHandle MADVISE =
-            call("madvise", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-    private static final MethodHandle PAGE_SIZE = call("getpagesize", FunctionDescriptor.of(JAVA_INT));
-    private static final MethodHandle PAGES = call("get_phys_pages", FunctionDescriptor.of(JAVA_LONG));
-
-    private static MethodHandle call(String name, FunctionDescriptor type) {
-        return LINKER.downcallHandle(
-                LINKER.defaultLookup().findOrThrow(name), type, Linker.Option.captureCallState("errno"));
-    }
+    private static final CFunction MMAP = new CFunction("mmap");
+    private static final CFunction MUNMAP = new CFunction("munmap");
+    private static final CFunction MPROTECT = new CFunction("mprotect");
+    private static final CFunction MADVISE = new CFunction("madvise");
+    private static final CFunction PAGE_SIZE = new CFunction("getpagesize");
+    private static final CFunction PAGES = new CFunction("get_phys_pages");
 
     static int pageSize() {
-        try (Arena arena = Arena.ofConfined()) {
-            return (int) PAGE_SIZE.invokeExact(arena.allocate(CALL_STATE));
-        } catch (Throwable e) {
-            throw unexpected(e);
-        }
+        return PAGE_SIZE.call().asInt();
     }
 
     /// What the machine has, whatever a container grants of it.
     static long machineBytes() {
-        try (Arena arena = Arena.ofConfined()) {
-            return (long) PAGES.invokeExact(arena.allocate(CALL_STATE)) * pageSize();
-        } catch (Throwable e) {
-            throw unexpected(e);
-        }
+        return PAGES.call().asLong() * pageSize();
     }
 
     /// Reserves addresses that can't be used yet. They go back when the arena closes.
     static MemorySegment reserve(long bytes, Arena owner) {
         long length = bytes + ALIGNMENT;
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(CALL_STATE);
-            long address =
-                    (long) MMAP.invokeExact(state, 0L, length, NO_ACCESS, PRIVATE_ANONYMOUS | NO_RESERVE, -1, 0L);
-            if (address == -1) {
-                throw new MemoryRefusedException(
-                        "the system refuses to reserve " + bytes + " bytes of addresses (errno "
-                                + state.get(JAVA_INT, ERRNO) + "): is there a limit on them (ulimit -v)?");
-            }
-            long aligned = (address + ALIGNMENT - 1) & -ALIGNMENT;
-            MemorySegment segment =
-                    MemorySegment.ofAddress(aligned).reinterpret(bytes, owner, _ -> unmap(address, length));
-            // Pages of 2 MiB would make a small node big, and their first touch is slow. A kernel without them refuses.
-            int _ = advise(segment, NO_HUGE_PAGES);
-            return segment;
-        } catch (Throwable e) {
-            throw unexpected(e);
+        CFunction.Result mapped = MMAP.call(0, length, NO_ACCESS, PRIVATE_ANONYMOUS | NO_RESERVE, -1, 0);
+        long address = mapped.asLong();
+        if (address == -1) {
+            throw new MemoryRefusedException("the system refuses to reserve " + bytes + " bytes of addresses (errno "
+                    + mapped.errno() + "): is there a limit on them (ulimit -v)?");
         }
+        long aligned = (address + ALIGNMENT - 1) & -ALIGNMENT;
+        MemorySegment segment = MemorySegment.ofAddress(aligned).reinterpret(bytes, owner, _ -> unmap(address, length));
+        // Pages of 2 MiB would make a small node big, and their first touch is slow.
+        advise(segment, NO_HUGE_PAGES);
+        return segment;
     }
 
     private static void unmap(long address, long length) {
-        try (Arena arena = Arena.ofConfined()) {
-            int result = (int) MUNMAP.invokeExact(arena.allocate(CALL_STATE), address, length);
-            if (result != 0) {
-                throw new IllegalStateException("munmap of " + length + " bytes failed");
-            }
-        } catch (Throwable e) {
-            throw unexpected(e);
+        if (MUNMAP.call(address, length).asInt() != 0) {
+            throw new IllegalStateException("munmap of " + length + " bytes failed");
         }
     }
 
     static void open(MemorySegment pages) {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(CALL_STATE);
-            int result = (int) MPROTECT.invokeExact(state, pages.address(), pages.byteSize(), READ_WRITE);
-            if (result != 0) {
-                throw new MemoryRefusedException(
-                        "the system refuses " + pages.byteSize() + " more bytes for data (errno "
-                                + state.get(JAVA_INT, ERRNO)
-                                + "): it does not overcommit (vm.overcommit_memory), and all that it"
-                                + " grants is taken");
-            }
-        } catch (Throwable e) {
-            throw unexpected(e);
+        CFunction.Result opened = MPROTECT.call(pages.address(), pages.byteSize(), READ_WRITE);
+        if (opened.asInt() != 0) {
+            throw new MemoryRefusedException(
+                    "the system refuses " + pages.byteSize() + " more bytes for data (errno " + opened.errno()
+                            + "): it does not overcommit (vm.overcommit_memory), and all that it grants is taken");
         }
     }
 
-    /// A refusal (locked pages) costs memory and no data, so it is passed over.
+    /// Has pages made where there are none, huge ones if the system has them. No byte changes. It may take
+    /// milliseconds.
+    static void make(MemorySegment pages) {
+        advise(pages, HUGE_PAGES);
+        advise(pages, POPULATE_WRITE);
+        // Or the kernel would fill up again what is given back of them later.
+        advise(pages, NO_HUGE_PAGES);
+    }
+
     static void giveBack(MemorySegment pages) {
-        int _ = advise(pages, DONT_NEED);
+        // This splits a huge page. One that is given back in part would count as a whole against a container's limit.
+        advise(pages, COLD);
+        advise(pages, DONT_NEED);
     }
 
-    private static int advise(MemorySegment pages, int advice) {
-        try (Arena arena = Arena.ofConfined()) {
-            return (int) MADVISE.invokeExact(arena.allocate(CALL_STATE), pages.address(), pages.byteSize(), advice);
-        } catch (Throwable e) {
-            throw unexpected(e);
-        }
-    }
-
-    /// A method handle declares any Throwable.
-    private static RuntimeException unexpected(Throwable e) {
-        return switch (e) {
-            case RuntimeException known -> known;
-            case Error error -> throw error;
-            default -> new IllegalStateException(e);
-        };
+    /// A refusal (locked pages, a kernel that does not know the advice) costs memory or speed, and no data.
+    private static void advise(MemorySegment pages, int advice) {
+        MADVISE.call(pages.address(), pages.byteSize(), advice);
     }
 
     private LinuxMemory() {}
