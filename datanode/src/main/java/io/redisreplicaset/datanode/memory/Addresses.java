@@ -72,6 +72,10 @@ final class Addresses implements AutoCloseable {
         reservation.open(section + offset, length);
     }
 
+    void makeAhead(long offset, long length) {
+        reservation.makeAhead(offset, length);
+    }
+
     void giveBack(long offset, long length) {
         reservation.giveBack(offset, length);
     }

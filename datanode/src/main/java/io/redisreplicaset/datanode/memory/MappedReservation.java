@@ -2,6 +2,9 @@ package io.redisreplicaset.datanode.memory;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /// Addresses from Linux, without memory behind them until they are written to.
 ///
@@ -10,6 +13,16 @@ import java.lang.foreign.MemorySegment;
 final class MappedReservation implements Reservation {
     private final Arena arena = Arena.ofShared();
     private final MemorySegment segment;
+
+    /// One thread, for as long as the data grow. Pages that it does not get to are made by their first write.
+    private final ThreadPoolExecutor pageMaker = new ThreadPoolExecutor(
+            0,
+            1,
+            10,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(PagesAhead.STRETCHES),
+            Thread.ofPlatform().daemon().name("page-maker").factory(),
+            new ThreadPoolExecutor.DiscardOldestPolicy());
 
     MappedReservation(long bytes) {
         requireFitting(LinuxMemory.pageSize());
@@ -35,12 +48,19 @@ final class MappedReservation implements Reservation {
     }
 
     @Override
+    public void makeAhead(long offset, long length) {
+        MemorySegment pages = segment.asSlice(offset, length);
+        pageMaker.execute(() -> LinuxMemory.make(pages));
+    }
+
+    @Override
     public void giveBack(long offset, long length) {
         LinuxMemory.giveBack(segment.asSlice(offset, length));
     }
 
     @Override
     public void close() {
+        pageMaker.close();
         arena.close();
     }
 }

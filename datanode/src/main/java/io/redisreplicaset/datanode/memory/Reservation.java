@@ -12,6 +12,9 @@ interface Reservation extends AutoCloseable {
     /// @throws MemoryRefusedException where the system refuses
     void open(long offset, long length);
 
+    /// Has the pages behind opened addresses made in the background, where the system can: they are needed soon.
+    default void makeAhead(long offset, long length) {}
+
     /// Gives the memory behind opened pages back to the system. They stay usable.
     void giveBack(long offset, long length);
 

@@ -25,6 +25,7 @@ final class Spans {
     private final SpanTable table;
     private final BitSet free = new BitSet();
     private final BitSet resident = new BitSet();
+    private final PagesAhead ahead;
     private int opened;
     private int freeCount;
     private int residentCount;
@@ -38,6 +39,7 @@ final class Spans {
     Spans(Addresses addresses, SpanTable table) {
         this.addresses = addresses;
         this.table = table;
+        this.ahead = new PagesAhead(addresses, free);
         openStep();
         take(0, 1); // the roots
     }
@@ -72,6 +74,9 @@ final class Spans {
             openStep();
         }
         int span = residentCount > 0 ? resident.nextSetBit(lowestFree) : free.nextSetBit(lowestFree);
+        if (residentCount == 0) {
+            ahead.reached(span);
+        }
         take(span, 1);
         return span;
     }
@@ -81,7 +86,9 @@ final class Spans {
     /// @return the first
     /// @throws MemoryRefusedException where there is no such row
     int takeRun(int length) {
-        int first = findRun(length);
+        // A large value that replaces another one finds the pages of the one before.
+        int used = residentCount >= length ? highestRun(resident, length, GAPS_LOOKED_AT) : -1;
+        int first = used >= 0 ? used : findRun(length);
         take(first, length);
         return first;
     }
@@ -108,13 +115,17 @@ final class Spans {
     }
 
     private int findOpenedRun(int length, int gaps) {
-        int end = opened;
-        for (int gap = 0; gap < gaps && freeCount >= length; gap++) {
-            int last = free.previousSetBit(end - 1);
+        return freeCount >= length ? highestRun(free, length, gaps) : -1;
+    }
+
+    private static int highestRun(BitSet among, int length, int gaps) {
+        int end = among.length();
+        for (int gap = 0; gap < gaps; gap++) {
+            int last = among.previousSetBit(end - 1);
             if (last < 0) {
                 return -1;
             }
-            int before = free.previousClearBit(last);
+            int before = among.previousClearBit(last);
             if (last - before >= length) {
                 return last - length + 1;
             }
@@ -174,6 +185,7 @@ final class Spans {
     boolean tidy() {
         settle(SETTLED_AT_ONCE);
         if (residentCount > SPARE) {
+            residentCount += ahead.surrender(resident);
             int last = resident.length() - 1;
             int before = resident.previousClearBit(last);
             int length = Math.min(last - before, GIVEN_BACK_AT_ONCE);

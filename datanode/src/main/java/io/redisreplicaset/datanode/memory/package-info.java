@@ -10,6 +10,7 @@
 /// | [DataReader] | what both can do, so that the same code reads the present data and a snapshot |
 /// | `Allocator`, `SizeClasses` | pieces by size class in spans of 64 KiB, larger ones as runs of spans |
 /// | `Spans`, `SpanTable` | which spans are free, which have pages behind them; what is known of each span |
+/// | `PagesAhead` | which pages another thread makes before growing data reach them |
 /// | `Images` | what 4 KiB blocks held when the running snapshot began |
 /// | `Addresses` | the reservation in its three sections: data, spans, directory; opened step by step |
 /// | `Reservation` | addresses, and the memory behind them |
@@ -83,6 +84,7 @@
 /// |---|---|
 /// | Linux, any overcommit mode | as above; what the system refuses to open is a [MemoryRefusedException] |
 /// | kernels of any age | only `mmap`, `mprotect`, `munmap` and `madvise(DONTNEED)` are needed |
+/// | kernels since 5.14 | above 64 MiB of data up to 8 MiB of pages are made ahead, huge ones where they are on |
 /// | pages of 4, 16 and 64 KiB | a span is a whole number of pages; larger ones are refused at the start |
 /// | more than 32 GiB | references count 16 bytes; more than 64 GiB are refused at the start |
 /// | other systems | an ordinary arena, which is resident as a whole |

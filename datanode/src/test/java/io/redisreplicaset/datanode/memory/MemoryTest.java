@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -188,6 +190,9 @@ final class MemoryTest {
         private final Reservation addresses;
         private long grantedBytes = Long.MAX_VALUE;
 
+        /// Spans whose pages were asked for ahead, and not given back since.
+        private final BitSet madeAhead = new BitSet();
+
         StrictSystem(long bytes) {
             addresses = Reservation.of(bytes);
         }
@@ -215,7 +220,13 @@ final class MemoryTest {
         @Override
         public void giveBack(long offset, long length) {
             requireWholePages(offset, length);
+            madeAhead.clear((int) (offset / SPAN), (int) ((offset + length) / SPAN));
             addresses.giveBack(offset, length);
+        }
+
+        @Override
+        public void makeAhead(long offset, long length) {
+            madeAhead.set((int) (offset / SPAN), (int) ((offset + length) / SPAN));
         }
 
         @Override
@@ -389,5 +400,37 @@ final class MemoryTest {
         assertThat(memory.usedBytes()).isZero();
         assertThat(memory.takenBytes()).isGreaterThan(5_000_000);
         assertThat(memory.prepare(1000)).isTrue();
+    }
+
+    @Test
+    void pages_are_made_a_little_ahead_of_large_data_and_go_back_with_them() {
+        StrictSystem system = new StrictSystem(1L << 30);
+        reserve(new Addresses(1L << 29, _ -> system));
+        int[] pieces = new int[(100 << 20) / (SPAN / 2)];
+
+        Arrays.setAll(pieces, _ -> memory.allocate(SPAN / 2));
+
+        assertThat((long) system.madeAhead.nextSetBit(0) * SPAN).isBetween(64L << 20, 66L << 20);
+        assertThat((long) system.madeAhead.length() * SPAN).isBetween(104L << 20, 108L << 20);
+
+        Arrays.stream(pieces).forEach(memory::free);
+        memory.allocator().giveEmpty();
+        tidy();
+
+        assertThat(system.madeAhead.cardinality()).isZero();
+    }
+
+    @Test
+    void a_large_piece_takes_the_pages_that_another_has_left() {
+        int higher = memory.allocate(200 * SPAN);
+        int lower = memory.allocate(2 * SPAN);
+        memory.free(higher);
+        memory.free(lower);
+        tidy();
+        long resident = memory.residentBytes();
+
+        memory.allocate(2 * SPAN);
+
+        assertThat(memory.residentBytes()).isEqualTo(resident);
     }
 }
