@@ -77,6 +77,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
                 return;
             }
             isReading = true;
+            int unrunBytes = pending.length() + count;
             if (pending.length() == 0 && count <= owner.scratch().length) {
                 byte[] scratch = owner.scratch();
                 bytes.readBytes(scratch, 0, count);
@@ -91,6 +92,11 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
                 }
             }
             boundPending(client);
+            if (pending.length() == unrunBytes
+                    && !isOnIoThread
+                    && ctx.channel().config().getRecvByteBufAllocator() instanceof SharedReadBuffer buffer) {
+                buffer.readOn();
+            }
         } finally {
             bytes.release();
         }

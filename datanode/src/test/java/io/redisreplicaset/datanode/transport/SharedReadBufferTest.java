@@ -1,0 +1,42 @@
+package io.redisreplicaset.datanode.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.Test;
+
+final class SharedReadBufferTest {
+    private final SharedReadBuffer buffer = new SharedReadBuffer(64);
+
+    @Test
+    void a_connection_that_floods_is_read_once_a_turn() {
+        assertThat(readsOfATurn(0)).isEqualTo(1);
+    }
+
+    @Test
+    void a_large_request_is_read_to_its_end() {
+        assertThat(readsOfATurn(2)).isEqualTo(3);
+    }
+
+    @Test
+    void an_endless_request_leaves_others_their_turn() {
+        assertThat(readsOfATurn(1000)).isEqualTo(16);
+    }
+
+    private int readsOfATurn(int withoutWholeRequest) {
+        var handle = buffer.newHandle();
+        handle.reset(new EmbeddedChannel().config());
+        int reads = 0;
+        do {
+            handle.allocate(UnpooledByteBufAllocator.DEFAULT).release();
+            handle.attemptedBytesRead(64);
+            handle.lastBytesRead(64);
+            handle.incMessagesRead(1);
+            if (reads++ < withoutWholeRequest) {
+                buffer.readOn();
+            }
+        } while (handle.continueReading());
+        return reads;
+    }
+}
