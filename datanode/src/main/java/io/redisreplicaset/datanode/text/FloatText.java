@@ -16,6 +16,7 @@ public final class FloatText {
 
     private static final int LEAST_PLAIN_EXPONENT = -4;
 
+    private static final int EXACT_DIGITS = 15;
     private static final int MOST_TEXT_BYTES = 5 * 1024;
 
     private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
@@ -60,6 +61,10 @@ public final class FloatText {
         if (DecimalText.isLong(bytes, offset, length)) {
             return DecimalText.parse(bytes, offset, length);
         }
+        double plain = parsePlain(bytes, offset, length);
+        if (!Double.isNaN(plain)) {
+            return plain;
+        }
         if (length > MOST_TEXT_BYTES) {
             return Double.NaN;
         }
@@ -76,6 +81,29 @@ public final class FloatText {
             case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
             default -> Double.NaN;
         };
+    }
+
+    /// The quick way for a few digits with or without a point; not a number for all else. The digits and the power of
+    /// ten
+    /// are exact in 64 bits, so their quotient is rounded once, as it must be.
+    private static double parsePlain(byte[] bytes, int offset, int length) {
+        boolean isNegative = length > 0 && bytes[offset] == '-';
+        long digits = 0;
+        int count = 0;
+        long divisor = 0; // until there is a point
+        for (int at = offset + (isNegative ? 1 : 0); at < offset + length; at++) {
+            if (bytes[at] == '.' && divisor == 0) {
+                divisor = 1;
+            } else if (bytes[at] >= '0' && bytes[at] <= '9' && count < EXACT_DIGITS) {
+                digits = digits * 10 + (bytes[at] - '0');
+                divisor *= 10;
+                count++;
+            } else {
+                return Double.NaN;
+            }
+        }
+        double number = count == 0 ? Double.NaN : (double) digits / Math.max(1, divisor);
+        return isNegative ? -number : number;
     }
 
     public static double parse(byte[] bytes) {

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.structure.Order;
 import io.redisreplicaset.datanode.structure.Packed;
+import io.redisreplicaset.datanode.structure.PackedElements;
 import io.redisreplicaset.datanode.structure.Tree;
 import io.redisreplicaset.datanode.structure.TreeCursor;
 import java.util.Arrays;
@@ -146,8 +147,7 @@ public final class SortedSetValue extends Compound {
             at = row.next(row.next(at));
         }
         byte[] scoreBytes = PackedScore.bytes(score);
-        int placed = row.insertBefore(at, member, 0, member.length);
-        row.insertAfter(placed, scoreBytes, 0, scoreBytes.length);
+        row.insertBefore(at, new PackedElements().add(member, 0, member.length).add(scoreBytes, 0, scoreBytes.length));
     }
 
     private void unpack() {

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class FloatTextTest {
@@ -45,5 +46,19 @@ final class FloatTextTest {
         byte[] bytes = "91.59".getBytes(StandardCharsets.US_ASCII);
 
         assertThat(FloatText.parse(bytes, 1, 3)).isEqualTo(1.5);
+    }
+
+    @Test
+    void digits_with_a_point_anywhere_are_rounded_as_java_rounds_them() {
+        Random random = new Random(1);
+        for (int i = 0; i < 5000; i++) {
+            StringBuilder text = new StringBuilder();
+            random.ints(random.nextInt(1, 20), 0, 10).forEach(text::append);
+            text.insert(random.nextInt(text.length() + 1), '.').insert(0, i % 2 == 0 ? "-" : "");
+
+            assertThat(Double.valueOf(FloatText.parse(Ascii.bytes(text.toString()))))
+                    .as("%s", text)
+                    .isEqualTo(Double.valueOf(text.toString()));
+        }
     }
 }
