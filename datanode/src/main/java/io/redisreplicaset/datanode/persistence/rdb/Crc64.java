@@ -7,8 +7,7 @@ import java.nio.ByteOrder;
 /// The checksum at the end of a snapshot: CRC-64 with the Jones polynomial, bits reflected, starting from 0 and not
 /// inverted at the end. `123456789` gives `e9c6d914c4b8d9ca`.
 ///
-/// Eight bytes a step with one table for each of them, since a snapshot's every byte passes here on the thread that
-/// serves clients.
+/// Sixteen bytes a step with one table for each of them, since every byte of a snapshot passes here.
 ///
 /// @see <a href="https://reveng.sourceforge.io/crc-catalogue/17plus.htm#crc.cat.crc-64-redis">CRC catalogue:
 ///     CRC-64/REDIS</a>
@@ -16,8 +15,9 @@ final class Crc64 {
     private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int ROW = 256;
+    private static final int STEP = 16;
 
-    /// All eight in one array, whose length the compiler knows: it checks no index.
+    /// All in one array, whose length the compiler knows: it checks no index.
     private static final long[] TABLES = tables();
 
     private long value;
@@ -30,16 +30,8 @@ final class Crc64 {
         long crc = value;
         int at = offset;
         int end = offset + length;
-        for (int wholeEnd = offset + (length & ~7); at < wholeEnd; at += 8) {
-            long word = crc ^ (long) LONG.get(bytes, at);
-            crc = TABLES[7 * ROW + (int) (word & 0xff)]
-                    ^ TABLES[6 * ROW + (int) ((word >>> 8) & 0xff)]
-                    ^ TABLES[5 * ROW + (int) ((word >>> 16) & 0xff)]
-                    ^ TABLES[4 * ROW + (int) ((word >>> 24) & 0xff)]
-                    ^ TABLES[3 * ROW + (int) ((word >>> 32) & 0xff)]
-                    ^ TABLES[2 * ROW + (int) ((word >>> 40) & 0xff)]
-                    ^ TABLES[ROW + (int) ((word >>> 48) & 0xff)]
-                    ^ TABLES[(int) (word >>> 56)];
+        for (int wholeEnd = offset + (length & -STEP); at < wholeEnd; at += STEP) {
+            crc = ofWord((long) LONG.get(bytes, at + 8), 0) ^ ofWord(crc ^ (long) LONG.get(bytes, at), 8);
         }
         for (; at < end; at++) {
             crc = TABLES[(int) ((crc ^ bytes[at]) & 0xff)] ^ (crc >>> 8);
@@ -47,9 +39,22 @@ final class Crc64 {
         value = crc;
     }
 
+    /// What eight bytes do to the checksum when so many more follow them.
+    private static long ofWord(long word, int following) {
+        int first = following * ROW;
+        return TABLES[first + 7 * ROW + (int) (word & 0xff)]
+                ^ TABLES[first + 6 * ROW + (int) ((word >>> 8) & 0xff)]
+                ^ TABLES[first + 5 * ROW + (int) ((word >>> 16) & 0xff)]
+                ^ TABLES[first + 4 * ROW + (int) ((word >>> 24) & 0xff)]
+                ^ TABLES[first + 3 * ROW + (int) ((word >>> 32) & 0xff)]
+                ^ TABLES[first + 2 * ROW + (int) ((word >>> 40) & 0xff)]
+                ^ TABLES[first + ROW + (int) ((word >>> 48) & 0xff)]
+                ^ TABLES[first + (int) ((word >>> 56) & 0xff)];
+    }
+
     /// `tables[k * ROW + b]` is what byte `b` does to the checksum when `k` more bytes follow it.
     private static long[] tables() {
-        long[] tables = new long[8 * ROW];
+        long[] tables = new long[STEP * ROW];
         for (int b = 0; b < ROW; b++) {
             long crc = b;
             for (int bit = 0; bit < 8; bit++) {
@@ -57,7 +62,7 @@ final class Crc64 {
             }
             tables[b] = crc;
         }
-        for (int k = 1; k < 8; k++) {
+        for (int k = 1; k < STEP; k++) {
             for (int b = 0; b < ROW; b++) {
                 long before = tables[(k - 1) * ROW + b];
                 tables[k * ROW + b] = tables[(int) (before & 0xff)] ^ (before >>> 8);
