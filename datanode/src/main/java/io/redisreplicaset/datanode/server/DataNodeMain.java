@@ -1,10 +1,15 @@
 package io.redisreplicaset.datanode.server;
 
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.JdkLoggerFactory;
+import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -33,10 +38,21 @@ public final class DataNodeMain {
                     + "), Java " + Runtime.version());
             return;
         }
+        // Or Netty looks through all jars for three libraries that are not there.
+        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         // The loop, the log and the admin port end with the process; nothing is left to unwind.
         Thread owner = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "owner", STACK_BYTES);
         owner.setUncaughtExceptionHandler((_, fault) -> haltOver(fault));
         owner.start();
+        prepareMeanwhile();
+    }
+
+    /// The first use of each of these takes tens of milliseconds. The owner needs them after it has started Netty.
+    private static void prepareMeanwhile() {
+        int _ = new SecureRandom().nextInt();
+        long _ = Memory.limitOfSystem();
+        var _ = KnownCommands.all();
+        String _ = LogWriter.now();
     }
 
     /// Left to the JVM, a process whose owner has died ends with code 0, or lives on and serves nobody.

@@ -72,8 +72,11 @@ final class LogWriter implements NodeLog {
             case NOTICE -> '*';
             case WARNING -> '#';
         };
-        raw(pid + ":" + role + " " + TIME.format(LocalDateTime.now(ZoneId.systemDefault())) + " " + mark + " "
-                + line.replace('\n', ' '));
+        raw(pid + ":" + role + " " + now() + " " + mark + " " + line.replace('\n', ' '));
+    }
+
+    static String now() {
+        return TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
     }
 
     /// A line as it is.
