@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.structure.Table;
 import io.redisreplicaset.datanode.value.Compound;
 import io.redisreplicaset.datanode.value.Encoding;
+import io.redisreplicaset.datanode.value.StreamValue;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class Database {
     private final AccessClock access;
     private final Strings strings;
     private final StoredKey met;
+    private int[] fetchedStreams = new int[0];
     private int[] fetched = {};
     private final KeySample expiring;
     private final KeySample expiringHashes;
@@ -113,16 +115,24 @@ public final class Database {
     public void fetch(int[] hashes, int count) {
         if (fetched.length < count) {
             fetched = new int[count];
+            fetchedStreams = new int[count];
         }
         int found = table.fetch(hashes, count, fetched);
         int roots = 0;
+        int streams = 0;
         for (int i = 0; i < found; i++) {
             int root = records.root(fetched[i]);
             if (root != 0) {
+                if (records.isStream(fetched[i])) {
+                    fetchedStreams[streams++] = root;
+                }
                 fetched[roots++] = root;
             }
         }
         memory.touch(fetched, 0, roots);
+        if (streams > 0) {
+            StreamValue.fetchEnds(memory, fetchedStreams, streams);
+        }
     }
 
     /// Notes that a key was used, for those who ask which ones are not.

@@ -30,6 +30,10 @@ final class Records implements KeySample.Notes {
         return compound(key, (encoding, root) -> holds(key, encoding, root));
     }
 
+    boolean isStream(int record) {
+        return Encoding.of((int) memory.getLong(memory.at(record)) & KeyRecord.ENCODING) == Encoding.STREAM;
+    }
+
     /// Where the value of a record begins if it has many elements, 0 for a string.
     int root(int record) {
         long at = memory.at(record);

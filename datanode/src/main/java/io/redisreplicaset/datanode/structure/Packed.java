@@ -18,6 +18,8 @@ public final class Packed extends PackedReader {
     /// A row that shrinks and leaves more than half of its piece unused, and more than this, moves to a smaller one.
     private static final int MOST_UNUSED = 32;
 
+    private static final int MOST_SPARE = 1024;
+
     private final Memory memory;
     private int reference;
 
@@ -114,6 +116,19 @@ public final class Packed extends PackedReader {
     /// Adds many elements in one go.
     public void append(PackedElements all) {
         insertBefore(0, all);
+    }
+
+    /// The same for a row that will go on growing: where it has to move, it takes room for the next ones too.
+    public void appendWithSpare(PackedElements all) {
+        int length = length();
+        if (length + all.length > memory.sizeOf(reference)) {
+            int moved = memory.allocate((long) length + all.length + Math.min(length / 2, MOST_SPARE));
+            memory.copy(start, memory.at(moved), length);
+            free();
+            reference = moved;
+            start = memory.at(moved);
+        }
+        append(all);
     }
 
     /// Puts many elements before another one in one go, or at the end where that is 0.

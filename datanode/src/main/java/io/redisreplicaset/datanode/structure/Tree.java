@@ -41,6 +41,33 @@ public final class Tree {
         return data.getLong(data.at(root) + TreePath.WEIGHT);
     }
 
+    /// Fetches the last records of some trees into the processor's cache, a level of all of them at a time.
+    ///
+    /// @param pieces the trees, which have entries without weights; afterwards their last records
+    public static void fetchLast(DataReader data, int[] pieces, int count) {
+        data.touch(pieces, 0, count);
+        int[] heights = new int[count];
+        int highest = 0;
+        for (int i = 0; i < count; i++) {
+            heights[i] = data.getInt(data.at(pieces[i]) + TreePath.HEIGHT);
+            highest = Math.max(highest, heights[i]);
+            pieces[i] = data.getInt(data.at(pieces[i]));
+        }
+        for (int level = highest; level >= 0; level--) {
+            data.touch(pieces, 0, count);
+            for (int i = 0; i < count; i++) {
+                if (heights[i] >= level) {
+                    long node = data.at(pieces[i]);
+                    int last = NodeLayout.entries(data, node) - 1;
+                    pieces[i] = level == 0
+                            ? NodeLayout.LEAF.record(data, node, last)
+                            : NodeLayout.INNER.child(data, node, last);
+                }
+            }
+        }
+        data.touch(pieces, 0, count);
+    }
+
     /// Makes an empty tree.
     ///
     /// @param hasWeights whether entries hold more than one element each

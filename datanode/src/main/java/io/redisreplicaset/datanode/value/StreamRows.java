@@ -69,25 +69,26 @@ final class StreamRows {
             bytes += places[i + 1];
         }
         int last = tree.last();
-        boolean isNew = last == 0 || !hasRoom(last, bytes);
-        if (isNew) {
-            last = addRow(id, begin(places.length / 4, fields).reference());
+        StreamRow row = last == 0 ? null : new StreamRow(memory, last);
+        long living = row == null ? 0 : row.living();
+        if (row == null
+                || !parts.limits()
+                        .packsInStream(living + row.deleted(), packed(last).length() + bytes)) {
+            if (row != null) {
+                Packed full = packed(last);
+                full.fit();
+                note(last, full);
+            }
+            Packed begun = begin(places.length / 4, fields);
+            begun.append(entry(id, id, buffer, places, true));
+            addRow(id, begun.reference());
+            return;
         }
-        StreamRow row = new StreamRow(memory, last);
-        boolean hasFirstFields =
-                isNew || (row.fields() == places.length / 4 && packed(last).has(row.fieldsAt(), fields));
         Packed packed = packed(last);
-        if (!isNew) {
-            packed.replace(packed.first(), row.living() + 1);
-        }
-        packed.append(entry(id, row.base(), buffer, places, hasFirstFields));
+        boolean hasFirstFields = row.fields() == places.length / 4 && packed.has(row.fieldsAt(), fields);
+        packed.appendWithSpare(entry(id, row.base(), buffer, places, hasFirstFields));
+        packed.replace(packed.first(), living + 1);
         note(last, packed);
-    }
-
-    private boolean hasRoom(int record, long bytes) {
-        StreamRow row = new StreamRow(memory, record);
-        return parts.limits()
-                .packsInStream(row.living() + row.deleted(), packed(record).length() + bytes);
     }
 
     private Packed begin(int count, PackedElements fields) {

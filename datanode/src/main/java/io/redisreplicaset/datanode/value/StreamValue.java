@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.structure.Tree;
 import org.jspecify.annotations.Nullable;
 
 /// A stream: entries in the order of their ids, and the groups of consumers that read them. It may be empty, and stays.
@@ -19,6 +20,24 @@ public final class StreamValue extends Compound {
         int root = memory.allocate(StreamReader.SIZE);
         memory.fill(memory.at(root), StreamReader.SIZE, (byte) 0);
         return new StreamValue(parts, Encoding.STREAM, root, Holder.NOBODY);
+    }
+
+    /// Fetches the last rows of some streams into the processor's cache: each lies five references away.
+    ///
+    /// @param pieces the roots of the streams; overwritten
+    public static void fetchEnds(Memory memory, int[] pieces, int count) {
+        int withRows = 0;
+        for (int i = 0; i < count; i++) {
+            int tree = memory.getInt(memory.at(pieces[i]));
+            if (tree != 0) {
+                pieces[withRows++] = tree;
+            }
+        }
+        Tree.fetchLast(memory, pieces, withRows);
+        for (int i = 0; i < withRows; i++) {
+            pieces[i] = memory.getInt(memory.at(pieces[i]) + StreamRow.PACKED);
+        }
+        memory.touch(pieces, 0, withRows);
     }
 
     /// What there is, until the next change.

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.streams;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.StreamId;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,14 @@ final class Ids {
     }
 
     static byte[] bytes(StreamId id) {
-        return Ascii.bytes(id.toString());
+        if (id.millis() < 0 || id.sequence() < 0) {
+            return Ascii.bytes(id.toString()); // they have no sign
+        }
+        byte[] text = new byte[DecimalText.length(id.millis()) + 1 + DecimalText.length(id.sequence())];
+        int dash = DecimalText.write(id.millis(), text, 0);
+        text[dash] = '-';
+        DecimalText.write(id.sequence(), text, dash + 1);
+        return text;
     }
 
     /// An id: `milliseconds-sequence`, or milliseconds alone for the first one of that time.

@@ -1,0 +1,31 @@
+package io.redisreplicaset.datanode.structure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.memory.Memory;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+final class TreeFetchTest {
+    @Test
+    void finds_the_last_records_of_trees_of_different_heights() {
+        try (Memory memory = Memory.reserve(64 << 20)) {
+            int[] sizes = {1, 3000, 41, 100};
+            int[] pieces = Arrays.stream(sizes)
+                    .map(size -> treeOfRecordsUpTo(size, memory))
+                    .toArray();
+
+            Tree.fetchLast(memory, pieces, pieces.length);
+
+            assertThat(pieces).isEqualTo(sizes);
+        }
+    }
+
+    private static int treeOfRecordsUpTo(int last, Memory memory) {
+        Tree tree = new Tree(memory, Tree.create(memory, false));
+        for (int record = 1; record <= last; record++) {
+            tree.at(tree.size()).insertBefore(record, record, 1);
+        }
+        return tree.root();
+    }
+}
