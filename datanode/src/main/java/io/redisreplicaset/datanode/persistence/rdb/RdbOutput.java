@@ -14,14 +14,15 @@ final class RdbOutput {
     /// Shorter ones gain nothing from packing.
     private static final int MIN_PACKED_BYTES = 21;
 
-    /// Tokens, ids and hashes never pack, and to try takes half of a snapshot's time. Where so many short strings in a
-    /// row have not packed, only a sample is tried, until one does again.
+    /// Tokens, ids, pictures and what is packed already gain nothing, and to try takes most of a snapshot's time. Where
+    /// so many strings of like length in a row have gained little, only a sample is tried, until one gains again.
     private static final int FAILURES_BEFORE_SAMPLING = 64;
 
     /// Odd, so that keys and values, which come in turn, are both sampled.
     private static final int SAMPLED_PART = 17;
 
-    private static final int MAX_SHORT_BYTES = 256;
+    /// To save less than one part in so many is little.
+    private static final int GAINFUL_PART = 16;
 
     /// Text of more characters is no 32-bit number.
     private static final int MAX_INT_CHARACTERS = 11;
@@ -34,7 +35,9 @@ final class RdbOutput {
     private byte[] buffer = new byte[64 * 1024];
     private byte[] scratch = new byte[1024];
     private int length;
-    private long unpackedInARow;
+
+    /// By the number of bits of a string's length.
+    private final long[] failuresInARow = new long[Integer.SIZE];
 
     RdbOutput(boolean packsStrings) {
         this.packsStrings = packsStrings;
@@ -123,12 +126,11 @@ final class RdbOutput {
     }
 
     private boolean pack(byte[] bytes, int offset, int count) {
-        if (count > MAX_SHORT_BYTES) {
-            return lzf.pack(bytes, offset, count);
-        }
-        boolean isTried = unpackedInARow < FAILURES_BEFORE_SAMPLING || unpackedInARow % SAMPLED_PART == 0;
+        int bits = Integer.SIZE - Integer.numberOfLeadingZeros(count);
+        long failures = failuresInARow[bits];
+        boolean isTried = failures < FAILURES_BEFORE_SAMPLING || failures % SAMPLED_PART == 0;
         boolean isPacked = isTried && lzf.pack(bytes, offset, count);
-        unpackedInARow = isPacked ? 0 : unpackedInARow + 1;
+        failuresInARow[bits] = isPacked && lzf.length() <= count - count / GAINFUL_PART ? 0 : failures + 1;
         return isPacked;
     }
 

@@ -3,7 +3,8 @@ package io.redisreplicaset.datanode.persistence.rdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RdbOutputTest {
     private final RdbOutput out = new RdbOutput(true);
@@ -14,9 +15,10 @@ final class RdbOutputTest {
         return out.size() < string.length;
     }
 
-    @Test
-    void after_much_noise_short_strings_are_sampled_until_one_packs_and_long_ones_are_always_tried() {
-        byte[] noise = new byte[64];
+    @ParameterizedTest
+    @ValueSource(ints = {64, 3000})
+    void after_much_noise_strings_of_its_length_are_sampled_until_one_packs(int length) {
+        byte[] noise = new byte[length];
         new Random(1).nextBytes(noise);
         for (int i = 0; i < 1000; i++) {
             assertThat(packs(noise)).isFalse();
@@ -25,7 +27,7 @@ final class RdbOutputTest {
         assertThat(packs(new byte[1000])).isTrue();
         int missed = 0;
         for (int i = 0; i < 1000; i++) {
-            missed += packs(new byte[64]) ? 0 : 1;
+            missed += packs(new byte[length]) ? 0 : 1;
         }
         assertThat(missed).isBetween(1, 16);
     }
