@@ -202,6 +202,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-path,-serial,-classfile,-requires-automatic</arg>
               <arg>-Werror</arg>
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

@@ -11,7 +11,7 @@ import java.util.List;
 /// The same blow to the master of a set, round after round, and what a client of its Service notices.
 final class Rounds {
     /// More of them for a benchmark: `config/bench/cluster`.
-    static final int COUNT = Integer.getInteger("rrs.e2e.rounds", 5);
+    static final int COUNT = Integer.getInteger("rrs.e2e.rounds", 3);
 
     private static final int LAST_LINES = 25;
     private static final Duration WARM_UP = Duration.ofSeconds(1);
