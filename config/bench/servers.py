@@ -14,6 +14,7 @@ import time
 
 from resp import Connection
 
+POLL_SECONDS = 0.02
 PATIENCE = 600  # seconds
 RANDOM = "__rand_int__"  # where redis-benchmark puts 12 digits in
 PART_BYTES = 1 << 20  # of requests that are sent before the replies are read
@@ -88,7 +89,7 @@ class Server:
         while self.info(section, field) != value:
             if time.monotonic() > deadline:
                 sys.exit(f"{field} is not {value} after {PATIENCE} s")
-            time.sleep(0.02)
+            time.sleep(POLL_SECONDS)
 
     def fill(self, words, count):
         """Sends a request once for each number below `count`, the number in the place of each RANDOM."""
