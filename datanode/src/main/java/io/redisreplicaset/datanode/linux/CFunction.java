@@ -14,8 +14,8 @@ import java.util.Arrays;
 /// A function of the C library that takes at most six whole numbers or addresses, and returns one.
 ///
 /// All are called as if they took six longs: on x86-64 and on ARM those travel in registers, and a function does not
-/// look
-/// at the ones that it has no use for. The JVM takes some 20 ms to link each further signature, while clients wait.
+/// look at the ones that it has no use for. The JVM takes some 20 ms to link each further signature, while clients
+/// wait.
 @SuppressWarnings("restricted") // the node's launcher and its tests allow native access
 public final class CFunction {
     private static final int REGISTERS = 6;

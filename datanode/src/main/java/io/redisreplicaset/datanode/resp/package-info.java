@@ -9,7 +9,7 @@
 /// | file | duty |
 /// |---|---|
 /// | [RequestParser], [Request] | finds whole requests; one of them |
-/// | [RequestGlance] | the first key of a request that has not run yet |
+/// | [RequestGlance], [Foresight] | the arguments of a request that has not run yet; who wants to see them |
 /// | [RespWriter], [RespOverflowException] | replies as bytes; a reply that is too large |
 /// | [ReplyParser], [RespValue] | reads replies; one of them as a value |
 /// | [RespLimits], [RespProtocolException] | what a peer may send; a peer that broke the protocol |

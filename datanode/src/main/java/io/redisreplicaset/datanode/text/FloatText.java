@@ -84,8 +84,7 @@ public final class FloatText {
     }
 
     /// The quick way for a few digits with or without a point; not a number for all else. The digits and the power of
-    /// ten
-    /// are exact in 64 bits, so their quotient is rounded once, as it must be.
+    /// ten are exact in 64 bits, so their quotient is rounded once, as it must be.
     private static double parsePlain(byte[] bytes, int offset, int length) {
         boolean isNegative = length > 0 && bytes[offset] == '-';
         long digits = 0;

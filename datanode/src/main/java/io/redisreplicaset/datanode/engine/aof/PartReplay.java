@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.persistence.aof.CommandReader;
 import io.redisreplicaset.datanode.persistence.aof.Seal;
 import io.redisreplicaset.datanode.persistence.disk.AofPart;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
+import io.redisreplicaset.datanode.resp.Foresight;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.IOException;
@@ -135,7 +136,9 @@ final class PartReplay {
     private void runBlock(byte[] block) throws AofFormatException, Failure {
         reader.feed(block);
         engine.beginUpstreamBurst();
+        Foresight foresight = (buffer, from, to) -> engine.lookAhead(client, buffer, from, to);
         for (Request request = reader.next(); request != null; request = reader.next()) {
+            reader.showAhead(foresight);
             discarded.clear();
             UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
             // Redis before 7.0 wrote SCRIPT LOAD, but always the whole script where it was run.

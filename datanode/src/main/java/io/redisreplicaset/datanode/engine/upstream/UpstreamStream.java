@@ -84,6 +84,11 @@ final class UpstreamStream implements StreamReader.Applier {
         reader.take(bytes, from, to, this);
     }
 
+    @Override
+    public int look(byte[] buffer, int from, int to) {
+        return engine.lookAhead(client, buffer, from, to);
+    }
+
     /// What the link must end for; null where it may go on.
     @Nullable
     Obstacle obstacle() {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.aof;
 
+import io.redisreplicaset.datanode.resp.Foresight;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespLimits;
@@ -28,6 +29,10 @@ public final class CommandReader {
     private final long mostCommandBytes;
 
     private byte[] buffer = new byte[0];
+
+    /// Commands before this place of the buffer were shown to a [Foresight].
+    private int shownTo;
+
     private int at;
     private int end;
 
@@ -60,6 +65,7 @@ public final class CommandReader {
         }
         System.arraycopy(block, 0, target, kept, count);
         buffer = target;
+        shownTo = 0;
         at = 0;
         end = kept + count;
     }
@@ -72,6 +78,13 @@ public final class CommandReader {
         }
         long roomy = Math.min(mostCommandBytes, needed + Math.max(SPARE_BYTES, kept / 4));
         return (int) Math.min(fileBytes - offset, roomy);
+    }
+
+    /// Shows the commands that come next, unless they have been shown.
+    public void showAhead(Foresight foresight) {
+        if (at >= shownTo) {
+            shownTo = foresight.look(buffer, at, end);
+        }
     }
 
     /// The next command, which is valid until the next call; null where more bytes are needed.
@@ -120,6 +133,7 @@ public final class CommandReader {
         }
         Seal found = seals.annotation(buffer, at, lineEnd + 1 - at, offset);
         pass(lineEnd + 1 - at);
+        shownTo = at;
         if (found != null) {
             seal = found;
             sealedOffset = offset;

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.replication.replica;
 
+import io.redisreplicaset.datanode.resp.Foresight;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
@@ -18,7 +19,12 @@ import java.util.List;
 /// at the same offsets.
 public final class StreamReader {
     /// Who runs what was read.
-    public interface Applier {
+    public interface Applier extends Foresight {
+        @Override
+        default int look(byte[] buffer, int from, int to) {
+            return to;
+        }
+
         /// Runs one request.
         After run(Request request);
 
@@ -145,7 +151,11 @@ public final class StreamReader {
         int toldTo = told;
         int whole = told;
         runEnd = at;
+        int lookedAt = at;
         while (runEnd < to && parser.parse(buffer, runEnd, to)) {
+            if (runEnd >= lookedAt) {
+                lookedAt = applier.look(buffer, runEnd, to);
+            }
             runEnd += parser.consumed();
             After after = applier.run(parser.request());
             if (after == After.STOP) {
