@@ -21,6 +21,9 @@ public final class ReplicationStream {
     /// Smallest block; also the smallest capacity.
     public static final int MIN_BLOCK_BYTES = 16 * 1024;
 
+    /// Sizes are powers of two up to this one, which fill the allocator's chunks. Others take up to twice their size.
+    private static final int MAX_BLOCK_BYTES = 128 * 1024;
+
     private static final int BLOCKS_IN_BACKLOG = 16;
 
     /// Blocks that are let go at once, so that shrinking a huge backlog stalls nobody.
@@ -151,8 +154,8 @@ public final class ReplicationStream {
     }
 
     private Block addBlock(int wanted) {
-        long largest = Math.max(MIN_BLOCK_BYTES, Math.min(Integer.MAX_VALUE / 2, capacityBytes / BLOCKS_IN_BACKLOG));
-        int size = (int) Math.clamp(wanted, MIN_BLOCK_BYTES, largest);
+        int largest = Math.clamp(capacityBytes / BLOCKS_IN_BACKLOG, MIN_BLOCK_BYTES, MAX_BLOCK_BYTES);
+        int size = Integer.highestOneBit(Math.clamp(wanted, MIN_BLOCK_BYTES, largest));
         Block block = new Block(allocator.directBuffer(size, size), offset + 1);
         allocatedBytes += size;
         if (tail == null) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReplicationStreamTest {
     private static final int BLOCK = ReplicationStream.MIN_BLOCK_BYTES;
@@ -56,6 +59,23 @@ final class ReplicationStreamTest {
             bytes[i] = contentAt(fromOffset + i);
         }
         return bytes;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {17_000, 66_000, 530_000})
+    void takes_little_more_of_a_pool_than_it_keeps(int commandBytes) {
+        // Chunks of 1 MiB, as in jvm.options.
+        PooledByteBufAllocator pool = new PooledByteBufAllocator(true, 0, 1, 8192, 7, 0, 0, false);
+        ReplicationStream backlog = new ReplicationStream(pool, 16 << 20);
+        backlog.keep();
+        byte[] command = new byte[commandBytes];
+
+        while (backlog.offset() < 32 << 20) {
+            backlog.append(command, 0, commandBytes);
+        }
+
+        assertThat(pool.metric().usedDirectMemory()).isLessThanOrEqualTo(18 << 20);
+        backlog.forget();
     }
 
     @Test
