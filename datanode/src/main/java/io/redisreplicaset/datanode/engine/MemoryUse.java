@@ -19,6 +19,7 @@ public final class MemoryUse {
     private final ClientRegistry clients;
     private MemoryShares shares = new MemoryShares(0, 0, 0);
     private long maxBytes;
+    private long mostCompactedBytes;
     private long clientBytes;
 
     private long peakBytes;
@@ -38,6 +39,7 @@ public final class MemoryUse {
         shares = present;
         long configured = settings.whole(Directives.MAX_MEMORY);
         maxBytes = Math.min(mostOf(memory.capacity()), configured == 0 ? present.dataBytes() : configured);
+        mostCompactedBytes = Math.max(maxBytes, present.rest() / 5 * 4);
     }
 
     /// How the process divides its memory at present.
@@ -93,9 +95,10 @@ public final class MemoryUse {
         clients.all().forEach(client -> recount(client, false));
     }
 
-    /// Whether more is used than may be.
+    /// Whether more is used than may be. Holes that only go with their keys count where the process has no memory to
+    /// spare for them: or it would be [#isFullOfHoles] for good.
     public boolean isSpent() {
-        return usedBytes() > maxBytes;
+        return usedBytes() > maxBytes || memory.compactedBytes() > mostCompactedBytes;
     }
 
     /// Whether holes between the data have grown so large that they endanger the process. To evict keys would only

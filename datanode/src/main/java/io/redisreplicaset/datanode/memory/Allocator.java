@@ -44,6 +44,7 @@ final class Allocator {
     private int sparseCount;
     private final BitSet sparseSpans = new BitSet();
     private long usedBytes;
+    private long tailBytes;
 
     Allocator(int unitShift, SpanTable table, Spans spans, Images images) {
         this.classes = new SizeClasses(unitShift);
@@ -62,6 +63,11 @@ final class Allocator {
     /// Bytes of the pieces in use, each as large as its class, or as its blocks.
     long usedBytes() {
         return usedBytes;
+    }
+
+    /// Bytes between the ends of runs and those of their last spans.
+    long tailBytes() {
+        return tailBytes;
     }
 
     private int spanOf(int reference) {
@@ -265,12 +271,18 @@ final class Allocator {
         use(span, length, SpanTable.RUN);
         table.count(span, blocks);
         usedBytes += (long) blocks << Images.SHIFT;
+        tailBytes += tailOf(blocks);
         return span << (Spans.SHIFT - unitShift);
+    }
+
+    private static long tailOf(int blocks) {
+        return ((long) Spans.spansOf(blocks) << Spans.SHIFT) - ((long) blocks << Images.SHIFT);
     }
 
     private void freeRun(int span) {
         int blocks = table.count(span);
         usedBytes -= (long) blocks << Images.SHIFT;
+        tailBytes -= tailOf(blocks);
         if (isOlder(span)) {
             images.hold((long) blocks << Images.SHIFT);
             spans.giveAfterSnapshot(span);

@@ -246,6 +246,11 @@ public class Memory implements DataReader, AutoCloseable {
         return allocator.usedBytes();
     }
 
+    /// [#usedBytes] and the holes that no compaction closes: a large piece has its last span for itself.
+    public final long compactedBytes() {
+        return allocator.usedBytes() + allocator.tailBytes();
+    }
+
     /// Bytes that nothing else can use: pieces, the holes between them, and what a snapshot still needs.
     public final long takenBytes() {
         return spans.takenBytes();

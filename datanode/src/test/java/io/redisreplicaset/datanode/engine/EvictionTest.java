@@ -199,6 +199,19 @@ final class EvictionTest {
         assertThat(client.send("SET large " + "x".repeat(1000))).isEqualTo("+OK");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {33_000, 70_000})
+    void a_cache_of_values_that_leave_half_a_span_empty_goes_on_evicting(int length) {
+        limit("allkeys-lru", 4 << 20);
+        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+
+        for (int i = 0; i < 200; i++) {
+            assertThat(client.send("SET key:" + i + " " + "x".repeat(length))).isEqualTo("+OK");
+        }
+
+        assertThat(node.stored(0)).isGreaterThan((2 << 20) / length);
+    }
+
     @Test
     void the_least_tenacity_still_lets_some_keys_go() {
         fill(0, 100);
