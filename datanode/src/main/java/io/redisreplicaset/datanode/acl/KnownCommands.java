@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.acl;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -96,7 +97,7 @@ public final class KnownCommands {
     /// The command of this name in any case; null if there is none.
     public static @Nullable KnownCommand named(String name) {
         KnownCommand command = BY_NAME.get(name);
-        return command != null ? command : BY_NAME.get(name.toLowerCase(Locale.ROOT));
+        return command != null ? command : BY_NAME.get(Ascii.lowerCase(name));
     }
 
     /// The numbers of the commands in a category. Not to be changed.

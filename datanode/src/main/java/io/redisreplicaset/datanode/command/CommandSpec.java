@@ -2,11 +2,11 @@ package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptFlag;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
@@ -176,7 +176,7 @@ public final class CommandSpec {
 
     /// The subcommand of this name in any case; null if there is none.
     public @Nullable CommandSpec subcommand(String given) {
-        return subcommands.get(given.toLowerCase(Locale.ROOT));
+        return subcommands.get(Ascii.lowerCase(given));
     }
 
     /// Collects the facts.

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ public final class CommandTable {
     /// The command that a master names, whose history has the names that Redis gives; null if there is none.
     public @Nullable CommandSpec findInHistory(Request request) {
         CommandSpec spec = find(request);
-        return spec == null ? renamed.get(request.text(0).toLowerCase(Locale.ROOT)) : spec;
+        return spec == null ? renamed.get(Ascii.lowerCase(request.text(0))) : spec;
     }
 
     /// The command of a name in lower case; null if there is none.

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.resp.Request;
-import java.util.Locale;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,7 @@ public sealed interface KeySpec {
                 if (request.is(i, word)) {
                     key = ++i;
                 } else {
-                    i += others.getOrDefault(request.text(i).toLowerCase(Locale.ROOT), 0);
+                    i += others.getOrDefault(Ascii.lowerCase(request.text(i)), 0);
                 }
             }
             if (key > 0) {
@@ -116,7 +116,7 @@ public sealed interface KeySpec {
                     }
                     return;
                 }
-                i += others.getOrDefault(request.text(i).toLowerCase(Locale.ROOT), 0);
+                i += others.getOrDefault(Ascii.lowerCase(request.text(i)), 0);
             }
             fixed.find(request, found);
         }

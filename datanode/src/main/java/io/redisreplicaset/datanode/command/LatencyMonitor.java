@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +103,6 @@ public final class LatencyMonitor {
     ///
     /// @return whether there were some
     public boolean forget(String event) {
-        return events.remove(event.toLowerCase(Locale.ROOT)) != null;
+        return events.remove(Ascii.lowerCase(event)) != null;
     }
 }

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// What SCAN, HSCAN, SSCAN and ZSCAN are asked for.
@@ -38,7 +38,7 @@ public record ScanOptions(
             } else if (in.is(i, "match")) {
                 pattern = new KeyBytes(in.bytes(i + 1));
             } else if (knowsTypes && in.is(i, "type")) {
-                type = in.text(i + 1).toLowerCase(Locale.ROOT);
+                type = Ascii.lowerCase(in.text(i + 1));
             } else {
                 throw ErrorReply.syntax();
             }

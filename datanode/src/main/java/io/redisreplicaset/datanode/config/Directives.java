@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.config;
 
 import io.redisreplicaset.datanode.config.Directive.Change;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -265,7 +265,7 @@ public final class Directives {
 
     /// The directive of this name or alias, in any case; null if there is none.
     public static @Nullable Directive<?> find(String name) {
-        return BY_NAME.get(name.toLowerCase(Locale.ROOT));
+        return BY_NAME.get(Ascii.lowerCase(name));
     }
 
     /// All names and aliases with their directives.

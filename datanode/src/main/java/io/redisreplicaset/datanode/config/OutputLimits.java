@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.config;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
-import java.util.Locale;
 
 /// `client-output-buffer-limit <class> <hard> <soft> <soft seconds>` for the three classes of client.
 public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
@@ -58,7 +58,7 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
 
     /// These limits with some classes set anew: `CONFIG SET` names only what it changes.
     OutputLimits with(String className, Limit limit) throws ConfigException {
-        return switch (className.toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(className)) {
             case "normal" -> new OutputLimits(limit, replica, pubsub);
             case "slave", "replica" -> new OutputLimits(normal, limit, pubsub);
             case "pubsub" -> new OutputLimits(normal, replica, limit);

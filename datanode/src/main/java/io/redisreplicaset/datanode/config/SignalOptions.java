@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.config;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
-import java.util.Locale;
 
 /// `shutdown-on-sigterm` and `shutdown-on-sigint`: what SHUTDOWN would be told in the place of the signal.
 public record SignalOptions(boolean saves, boolean doesNotSave, boolean goesNow, boolean isForced) {
@@ -18,9 +18,7 @@ public record SignalOptions(boolean saves, boolean doesNotSave, boolean goesNow,
         @Override
         public SignalOptions parse(List<String> given) throws ConfigException {
             List<String> words = new ValueType.Words()
-                    .parse(given).stream()
-                            .map(word -> word.toLowerCase(Locale.ROOT))
-                            .toList();
+                    .parse(given).stream().map(word -> Ascii.lowerCase(word)).toList();
             boolean isKnown = words.stream().allMatch(word -> word.equals(BY_SAVE_POINTS) || WORDS.contains(word));
             if (words.isEmpty() || !isKnown) {
                 throw new ConfigException("argument(s) must be one of the following: " + BY_SAVE_POINTS + ", "

@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.config;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 
 /// How the words behind a directive become a value, and back.
 ///
@@ -25,7 +25,7 @@ public interface ValueType<T> {
     record YesNo() implements ValueType<Boolean> {
         @Override
         public Boolean parse(List<String> words) throws ConfigException {
-            return switch (words.getFirst().toLowerCase(Locale.ROOT)) {
+            return switch (Ascii.lowerCase(words.getFirst())) {
                 case "yes" -> true;
                 case "no" -> false;
                 default -> throw new ConfigException("argument must be 'yes' or 'no'");
@@ -76,7 +76,7 @@ public interface ValueType<T> {
 
         @Override
         public String parse(List<String> given) throws ConfigException {
-            String word = given.getFirst().toLowerCase(Locale.ROOT);
+            String word = Ascii.lowerCase(given.getFirst());
             if (!words.contains(word)) {
                 throw new ConfigException("argument(s) must be one of the following: " + String.join(", ", words));
             }
@@ -153,7 +153,7 @@ public interface ValueType<T> {
 
     /// @throws ConfigException not a number of bytes
     static long bytes(String word) throws ConfigException {
-        String lower = word.toLowerCase(Locale.ROOT);
+        String lower = Ascii.lowerCase(word);
         int digits = 0;
         while (digits < lower.length() && Character.isDigit(lower.charAt(digits))) {
             digits++;

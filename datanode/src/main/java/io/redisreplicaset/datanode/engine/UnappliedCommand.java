@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
-import java.util.Locale;
+import io.redisreplicaset.datanode.text.Ascii;
 
 /// A command of the history that failed here, although the node that it comes from could run it.
 ///
@@ -11,7 +11,7 @@ public record UnappliedCommand(String name, String error) {
     private static final String ARGUMENTS = ", with args beginning with:";
 
     public UnappliedCommand {
-        name = name.toLowerCase(Locale.ROOT);
+        name = Ascii.lowerCase(name);
     }
 
     /// A message to subscribers, and no data: this node holds all that its upstream holds without it.

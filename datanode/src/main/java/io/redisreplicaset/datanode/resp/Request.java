@@ -10,6 +10,9 @@ import java.util.List;
 /// The slices are valid only until the connection reads on; whoever keeps a request [#detach]es it. Reused for request
 /// after request, so that a hot command allocates nothing here.
 public final class Request {
+    /// Text takes up to twice the heap of its bytes, and is copied on its way into a message.
+    public static final int MOST_TEXT_BYTES = 64 * 1024;
+
     private static final byte[] NOTHING = {};
 
     private byte[] buffer = NOTHING;
@@ -112,8 +115,9 @@ public final class Request {
     }
 
     /// One argument as text. Bytes that are not UTF-8 are replaced: for names and messages, never for data.
+    /// It ends after [#MOST_TEXT_BYTES].
     public String text(int index) {
-        return new String(buffer, offsets[index], lengths[index], StandardCharsets.UTF_8);
+        return new String(buffer, offsets[index], Math.min(lengths[index], MOST_TEXT_BYTES), StandardCharsets.UTF_8);
     }
 
     /// Whether an argument is this word, in any case.

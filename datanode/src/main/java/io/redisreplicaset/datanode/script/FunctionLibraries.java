@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,7 +48,7 @@ public final class FunctionLibraries {
     }
 
     private static String key(String function) {
-        return function.toLowerCase(Locale.ROOT);
+        return Ascii.lowerCase(function);
     }
 
     boolean contains(String library) {

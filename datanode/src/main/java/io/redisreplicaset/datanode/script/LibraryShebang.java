@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// The first line of a library: `#!lua name=mylib`.
@@ -55,7 +55,7 @@ record LibraryShebang(String name, byte[] body) {
     private static @Nullable String name(List<String> options) {
         String name = null;
         for (String option : options) {
-            if (!option.toLowerCase(Locale.ROOT).startsWith(NAME)) {
+            if (!Ascii.lowerCase(option).startsWith(NAME)) {
                 throw new ScriptFailure("ERR Invalid metadata value given: " + option);
             }
             if (name != null) {

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class ScriptCache {
 
     /// Null for a script that nobody has brought, or that had to go.
     public @Nullable Script find(String digest) {
-        Kept kept = scripts.get(digest.toLowerCase(Locale.ROOT));
+        Kept kept = scripts.get(Ascii.lowerCase(digest));
         return kept == null ? null : kept.script;
     }
 

@@ -4,7 +4,7 @@
 ///
 /// | file | duty |
 /// |---|---|
-/// | [Ascii] | words of the protocol as bytes |
+/// | [Ascii] | words of the protocol as bytes, and in lower case |
 /// | [DecimalText], [DecimalFraction], [FloatText] | whole numbers; those of INCRBYFLOAT; floating-point numbers |
 /// | [GlobPattern] | patterns such as `k[0-9]*` |
 /// | [QuotedWords] | words on a line, as people type them |

@@ -20,12 +20,12 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// ACL.
@@ -208,6 +208,6 @@ public final class AclCommands {
         CommandSpec spec = commands.find(request);
         return spec == null || spec.subcommands().isEmpty() || request.count() == 1
                 ? spec
-                : spec.subcommands().get(request.text(1).toLowerCase(Locale.ROOT));
+                : spec.subcommands().get(Ascii.lowerCase(request.text(1)));
     }
 }

@@ -20,9 +20,9 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.NodeControl;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.keyspace.Database;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// Running the server: what it says of itself, saving, flushing, stopping.
 public final class AdminCommands {
@@ -89,7 +89,7 @@ public final class AdminCommands {
     private static void info(Invocation in) {
         List<String> sections = new ArrayList<>();
         for (int i = 1; i < in.count(); i++) {
-            sections.add(in.text(i).toLowerCase(Locale.ROOT));
+            sections.add(Ascii.lowerCase(in.text(i)));
         }
         in.reply().verbatim("txt", in.node().control().info(sections));
     }

@@ -15,6 +15,7 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class CommandCommands {
     }
 
     static @Nullable CommandSpec find(Invocation in, int index) {
-        String name = in.text(index).toLowerCase(Locale.ROOT);
+        String name = Ascii.lowerCase(in.text(index));
         int bar = name.indexOf('|');
         CommandSpec spec = in.commands().named(bar < 0 ? name : name.substring(0, bar));
         return spec == null || bar < 0 ? spec : spec.subcommand(name.substring(bar + 1));
@@ -123,7 +124,7 @@ final class CommandCommands {
         if (in.count() != 5 || !in.is(2, "filterby")) {
             throw ErrorReply.syntax();
         }
-        return switch (in.text(3).toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(in.text(3))) {
             case "module" -> spec -> false;
             case "aclcat" -> {
                 Category category = Category.named(in.text(4));
@@ -143,7 +144,7 @@ final class CommandCommands {
     // ------------------------------------------------------------------ keys of a command
 
     private static void getKeys(Invocation in, boolean withFlags) {
-        CommandSpec spec = in.commands().named(in.text(2).toLowerCase(Locale.ROOT));
+        CommandSpec spec = in.commands().named(Ascii.lowerCase(in.text(2)));
         if (spec == null) {
             throw new ErrorReply("ERR Invalid command specified");
         }

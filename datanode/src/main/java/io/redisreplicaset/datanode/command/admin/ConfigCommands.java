@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class ConfigCommands {
                 found.put(in.text(i), in.node().settings().render(named));
                 continue;
             }
-            byte[] pattern = in.text(i).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
+            byte[] pattern = Ascii.lowerCase(in.text(i)).getBytes(StandardCharsets.UTF_8);
             for (Map.Entry<String, Directive<?>> each : Directives.all().entrySet()) {
                 boolean isShown = !Directives.isHidden(each.getValue());
                 if (isShown && GlobPattern.matches(pattern, each.getKey().getBytes(StandardCharsets.UTF_8))) {

@@ -16,9 +16,9 @@ import io.redisreplicaset.datanode.config.ValueType;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.DatasetDigest;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 
 /// DEBUG: looking inside, and making trouble on purpose. Off unless `enable-debug-command` says otherwise.
 ///
@@ -41,7 +41,7 @@ final class DebugCommands {
 
     private static void run(Invocation in) {
         requireAllowed(in);
-        switch (in.text(1).toLowerCase(Locale.ROOT)) {
+        switch (Ascii.lowerCase(in.text(1))) {
             case "sleep" -> sleep(in);
             case "error" -> {
                 require(in, 3);

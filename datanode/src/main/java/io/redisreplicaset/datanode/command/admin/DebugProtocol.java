@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command.admin;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.RespWriter;
-import java.util.Locale;
+import io.redisreplicaset.datanode.text.Ascii;
 
 /// DEBUG PROTOCOL: one reply of each type, for the authors of clients.
 final class DebugProtocol {
@@ -14,7 +14,7 @@ final class DebugProtocol {
             throw ErrorReply.subcommandSyntax(in.text(1), "DEBUG");
         }
         RespWriter reply = in.reply();
-        switch (in.text(2).toLowerCase(Locale.ROOT)) {
+        switch (Ascii.lowerCase(in.text(2))) {
             case "string" -> reply.bulk("Hello World");
             case "integer" -> reply.integer(12345);
             case "double" -> reply.decimal("3.141");

@@ -11,10 +11,10 @@ import io.redisreplicaset.datanode.keyspace.ArrivingString;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /// BITOP: a string made of the bits of others.
 final class BitCombination {
@@ -38,7 +38,7 @@ final class BitCombination {
     }
 
     private static Operation operation(Invocation in) {
-        Operation operation = switch (in.text(1).toLowerCase(Locale.ROOT)) {
+        Operation operation = switch (Ascii.lowerCase(in.text(1))) {
             case "and" -> Operation.AND;
             case "or" -> Operation.OR;
             case "xor" -> Operation.XOR;

@@ -11,10 +11,10 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// BITFIELD and BITFIELD_RO: a string as numbers of any width at any place.
@@ -84,7 +84,7 @@ final class BitFieldCommands {
     }
 
     private static BitField.Overflow overflow(Invocation in, int index) {
-        return switch (in.text(index).toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(in.text(index))) {
             case "wrap" -> BitField.Overflow.WRAP;
             case "sat" -> BitField.Overflow.SAT;
             case "fail" -> BitField.Overflow.FAIL;

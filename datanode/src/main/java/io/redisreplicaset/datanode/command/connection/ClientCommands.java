@@ -17,6 +17,7 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Tracking;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,9 @@ import java.util.function.Predicate;
 
 /// CLIENT: who is connected, names, kills and pauses.
 final class ClientCommands {
+    /// Names stay on the heap with their connection, and in the slow log and the ACL log beyond it.
+    private static final int MOST_NAME_CHARACTERS = 1024;
+
     private ClientCommands() {}
 
     static void register(CommandTable table) {
@@ -72,8 +76,11 @@ final class ClientCommands {
         in.reply().ok();
     }
 
-    /// @throws ErrorReply CLIENT LIST could not show it unambiguously
+    /// @throws ErrorReply the name is too long, or CLIENT LIST could not show it unambiguously
     static String checkedName(String name, String what) {
+        if (name.length() > MOST_NAME_CHARACTERS) {
+            throw new ErrorReply("ERR " + what + " cannot be longer than " + MOST_NAME_CHARACTERS + " characters.");
+        }
         for (int i = 0; i < name.length(); i++) {
             if (name.charAt(i) < '!' || name.charAt(i) > '~') {
                 throw new ErrorReply("ERR " + what + " cannot contain spaces, newlines or special characters.");
@@ -120,7 +127,7 @@ final class ClientCommands {
     }
 
     private static Predicate<Client> ofType(String type) {
-        return switch (type.toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(type)) {
             case "normal" ->
                 client -> client.kind() == Client.Kind.NORMAL
                         && client.subscriptions().count() == 0;
@@ -161,7 +168,7 @@ final class ClientCommands {
 
     private static Predicate<Client> filter(Invocation in, int index) {
         String value = in.text(index + 1);
-        return switch (in.text(index).toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(in.text(index))) {
             case "id" -> {
                 long id = in.whole(index + 1, 1, Long.MAX_VALUE, "ERR client-id should be greater than 0");
                 yield client -> client.id() == id;

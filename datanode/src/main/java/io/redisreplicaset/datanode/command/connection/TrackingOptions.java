@@ -4,9 +4,9 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.Tracking;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// The words behind CLIENT TRACKING ON, and which of them go together.
@@ -27,7 +27,7 @@ final class TrackingOptions {
         TrackingOptions options = new TrackingOptions();
         for (int i = FIRST; i < in.count(); i++) {
             boolean hasValue = i + 1 < in.count();
-            switch (in.text(i).toLowerCase(Locale.ROOT)) {
+            switch (Ascii.lowerCase(in.text(i))) {
                 case "redirect" -> options.redirect(in, ++i, hasValue);
                 case "prefix" -> options.prefix(in, ++i, hasValue);
                 case "bcast" -> options.isBroadcast = true;

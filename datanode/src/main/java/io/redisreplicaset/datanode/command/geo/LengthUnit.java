@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.command.geo;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.FloatText;
-import java.util.Locale;
 
 /// In what clients measure.
 enum LengthUnit {
@@ -19,7 +19,7 @@ enum LengthUnit {
     }
 
     static LengthUnit at(Invocation in, int index) {
-        return switch (in.text(index).toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(in.text(index))) {
             case "m" -> M;
             case "km" -> KM;
             case "ft" -> FT;

@@ -17,7 +17,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.keyspace.Strings;
-import java.util.Locale;
+import io.redisreplicaset.datanode.text.Ascii;
 import org.jspecify.annotations.Nullable;
 
 /// The commands that count different elements. Each copies the string of a key into [#counted], which is used again
@@ -192,7 +192,7 @@ public final class HyperLogLogCommands {
             throw new ErrorReply("ERR The specified key does not exist");
         }
         read(key);
-        switch (in.text(1).toLowerCase(Locale.ROOT)) {
+        switch (Ascii.lowerCase(in.text(1))) {
             case "getreg" -> {
                 byte[] values = new byte[HyperLogLog.REGISTERS];
                 counted.raiseTo(values);

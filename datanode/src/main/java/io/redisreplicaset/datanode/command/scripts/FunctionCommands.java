@@ -27,8 +27,8 @@ import io.redisreplicaset.datanode.script.FunctionLibraries;
 import io.redisreplicaset.datanode.script.LibraryFunction;
 import io.redisreplicaset.datanode.script.ScriptFailure;
 import io.redisreplicaset.datanode.script.ScriptFlag;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -173,7 +173,7 @@ public final class FunctionCommands {
         if (in.count() > 4) {
             throw ErrorReply.subcommandSyntax(in.text(1), "FUNCTION");
         }
-        String policy = in.count() == 4 ? in.text(3).toLowerCase(Locale.ROOT) : "append";
+        String policy = in.count() == 4 ? Ascii.lowerCase(in.text(3)) : "append";
         if (!List.of("append", "replace", "flush").contains(policy)) {
             throw new ErrorReply("ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
         }

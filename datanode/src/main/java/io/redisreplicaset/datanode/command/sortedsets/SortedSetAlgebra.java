@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.command.KeySpec;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.Compound;
 import io.redisreplicaset.datanode.value.ElementWalk;
@@ -153,7 +154,7 @@ final class SortedSetAlgebra {
     }
 
     private static DoubleBinaryOperator aggregate(Invocation in, int index) {
-        return switch (in.text(index).toLowerCase(Locale.ROOT)) {
+        return switch (Ascii.lowerCase(in.text(index))) {
             case "sum" -> SortedSetAlgebra::sum;
             // Of 0 and -0 the first one stays, which Math.min would not leave to chance.
             case "min" -> (before, next) -> next < before ? next : before;

@@ -14,9 +14,9 @@ import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
 import io.redisreplicaset.datanode.membership.MetaQueue;
 import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.PeerAddress;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -59,7 +59,7 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     private void run(CoordinatorCommands commands, Invocation in, long nowNanos) {
-        switch (in.text(1).toLowerCase(Locale.ROOT)) {
+        switch (Ascii.lowerCase(in.text(1))) {
             case "status" -> {
                 require(in, 2, 2);
                 machine.writeStatus(in.reply());
@@ -104,7 +104,7 @@ final class ReplicasetCommand implements MembershipControl {
 
     private static void require(Invocation in, int least, int most) {
         if (in.count() < least || in.count() > most) {
-            throw ErrorReply.wrongArity("replicaset|" + in.text(1).toLowerCase(Locale.ROOT));
+            throw ErrorReply.wrongArity("replicaset|" + Ascii.lowerCase(in.text(1)));
         }
     }
 

@@ -4,9 +4,9 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.replication.replica.Introduction;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// REPLCONF: what a replica tells of itself before it asks for the stream, and how far it has got afterwards.
 public final class ReplicaOptions {
@@ -42,7 +42,7 @@ public final class ReplicaOptions {
             throw ErrorReply.syntax();
         }
         for (int i = 1; i < in.count(); i += 2) {
-            switch (in.text(i).toLowerCase(Locale.ROOT)) {
+            switch (Ascii.lowerCase(in.text(i))) {
                 case "listening-port" ->
                     peer.listeningPort = (int) in.whole(i + 1, 0, 65535, "ERR value is not an integer or out of range");
                 case "ip-address" -> peer.announcedAddress = address(in, i + 1);
