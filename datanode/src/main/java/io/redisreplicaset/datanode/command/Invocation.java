@@ -163,13 +163,17 @@ public final class Invocation {
         return request.bytes(index);
     }
 
-    /// @throws ErrorReply the argument is too long to be read as text
     public String text(int index) {
+        requireText(index);
+        return request.text(index);
+    }
+
+    /// @throws ErrorReply the argument is too long to be read as text
+    public void requireText(int index) {
         if (request.length(index) > Request.MOST_TEXT_BYTES) {
             throw new ErrorReply("ERR an option, id or name may have " + Request.MOST_TEXT_BYTES + " bytes, got "
                     + request.length(index));
         }
-        return request.text(index);
     }
 
     public boolean is(int index, String lowerCaseWord) {

@@ -58,6 +58,8 @@ final class Admission {
         }
         if (writes) {
             requireWritable();
+        }
+        if (writes || subscribes(spec)) {
             requireRoomForElements(spec, request);
         }
         if (client.isInSubscribedMode() && !spec.has(CommandFlag.SUBSCRIBED)) {
@@ -80,9 +82,14 @@ final class Admission {
         }
     }
 
+    /// The names of channels are kept and sent back, in as many copies as elements.
+    private static boolean subscribes(CommandSpec spec) {
+        return spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB);
+    }
+
     private void requireRoomForElements(CommandSpec spec, Request request) {
         long most = memoryUse.shares().elementsBytes();
-        if (request.argumentBytes() > most && COLLECTIONS.contains(spec.group())) {
+        if (request.argumentBytes() > most && (subscribes(spec) || COLLECTIONS.contains(spec.group()))) {
             throw new ErrorReply("OOM '" + spec.name() + "' may bring " + most
                     + " bytes at once on a node of this size, got " + request.argumentBytes());
         }

@@ -93,6 +93,9 @@ public final class DecimalFraction {
 
     /// Whether the text is one of the words for infinity.
     public static boolean isInfinite(byte[] bytes, int length) {
+        if (length > MAX_TEXT_BYTES) {
+            return false;
+        }
         String word = new String(bytes, 0, length, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         String bare = word.startsWith("+") || word.startsWith("-") ? word.substring(1) : word;
         return bare.equals("inf") || bare.equals("infinity");

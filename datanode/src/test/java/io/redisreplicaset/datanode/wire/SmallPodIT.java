@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A master and its replica with the heap of a pod of 256 MiB: the largest writes that are let in end neither.
 final class SmallPodIT {
@@ -102,6 +104,20 @@ final class SmallPodIT {
                     .startsWith("-OOM 'xadd' may bring");
             assertThat(client.say("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SUBSCRIBE,-OOM 'subscribe' may bring",
+        "ACL SETUSER user,-ERR an option",
+        "INCRBYFLOAT key,-ERR value is not"
+    })
+    void a_word_as_long_as_the_largest_value_is_refused(String command, String refusal) throws IOException {
+        try (NodeProcess node = node("node");
+                Wire client = node.wire()) {
+            assertThat(client.say((command + " " + "X".repeat(12_000_000)).split(" ", -1)))
+                    .startsWith(refusal);
+        }
     }
 
     @Test

@@ -70,6 +70,7 @@ public final class AclCommands {
 
     /// An argument as rules and names of users have it.
     static String ruleText(Invocation in, int index) {
+        in.requireText(index);
         return RuleText.of(in.bytes(index));
     }
 
