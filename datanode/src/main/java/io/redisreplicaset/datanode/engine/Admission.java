@@ -19,6 +19,7 @@ final class Admission {
     private final AccessControl access;
     private final Journal journal;
     private final MemoryUse memoryUse;
+    private final LoadProgress load;
     private final BooleanSupplier hasMemory;
 
     /// @param hasMemory makes room if it must, and tells whether anything may be added to the data
@@ -27,6 +28,7 @@ final class Admission {
         this.access = core.access();
         this.journal = core.journal();
         this.memoryUse = core.memoryUse();
+        this.load = core.loadProgress();
         this.hasMemory = hasMemory;
     }
 
@@ -68,16 +70,22 @@ final class Admission {
         if (flags.lacks(CommandFlag.STALE)) {
             requireFreshData();
         }
-        if (now.isLoading() && flags.lacks(CommandFlag.LOADING)) {
-            throw ErrorReply.loading();
-        }
-        if (flags.has(CommandFlag.NO_ASYNC_LOADING) && now.takesSnapshot()) {
+        if (needsEndOfLoad(flags) && !waitsThroughLoad(client)) {
             throw ErrorReply.loading();
         }
         if (client.isReplica() && flags.isData()) {
             client.lastCommand(spec); // the log names it
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }
+    }
+
+    private boolean needsEndOfLoad(EffectiveFlags flags) {
+        return (now.isLoading() && flags.lacks(CommandFlag.LOADING))
+                || (flags.has(CommandFlag.NO_ASYNC_LOADING) && now.takesSnapshot());
+    }
+
+    private boolean waitsThroughLoad(Client client) {
+        return load.isBrief() && client.kind() == Client.Kind.NORMAL && !client.isControl() && !client.isRetrying();
     }
 
     private void requireRoomForElements(CommandSpec spec, Request request) {
@@ -153,10 +161,13 @@ final class Admission {
         }
     }
 
-    /// Whether the set, or a disk that is behind, wants the command to wait.
+    /// Whether the set, a brief load, or a disk that is behind wants the command to wait.
     ///
     /// @throws ErrorReply writes are closed
     boolean isParked(Client client, EffectiveFlags flags, long nowNanos) {
+        if (waitsThroughLoad(client) && needsEndOfLoad(flags)) {
+            return true;
+        }
         if (journal.isCongested()
                 && client.kind() == Client.Kind.NORMAL
                 && !client.isRetrying()
@@ -177,9 +188,9 @@ final class Admission {
         };
     }
 
-    /// Whether requests that wait for the set or the disk still have to.
+    /// Whether requests that wait for the set, a load or the disk still have to.
     boolean parks(long nowNanos) {
-        if (journal.isCongested()) {
+        if (journal.isCongested() || load.isBrief()) {
             return true;
         }
         DataGate gate = now.gate();

@@ -9,6 +9,7 @@ public final class LoadProgress {
 
     private int percent = ALL;
     private String obstacle = "";
+    private boolean isBrief;
 
     /// So much is there; 100 where nothing is being loaded.
     public int percent() {
@@ -32,6 +33,15 @@ public final class LoadProgress {
     public void waits(String why) {
         percent = 0;
         obstacle = why;
+    }
+
+    /// Whether the load will be over in a moment: clients wait for its end, and do not hear LOADING.
+    public boolean isBrief() {
+        return isBrief;
+    }
+
+    public void brief(boolean value) {
+        isBrief = value;
     }
 
     /// In a sentence.

@@ -357,4 +357,40 @@ final class AdmissionTest {
         assertThat(client.send("BGSAVE")).startsWith("-LOADING");
         assertThat(client.send("CONFIG SET appendonly no")).startsWith("-LOADING");
     }
+
+    private void loadBriefly() {
+        node.core.loading(true);
+        node.core.loadProgress().reached(0);
+        node.core.loadProgress().brief(true);
+    }
+
+    @Test
+    void a_client_waits_through_a_brief_load() {
+        ClientUnderTest sentinel = node.client();
+        loadBriefly();
+
+        assertThat(client.send("GET key")).isEmpty();
+        assertThat(sentinel.sendTogether("MULTI", "SLAVEOF NO ONE")).isEqualTo("+OK");
+        assertThat(node.client().send("ECHO there")).contains("there");
+        node.turn();
+        assertThat(client.received()).isEmpty();
+
+        node.core.loading(false);
+        node.core.loadProgress().over();
+        node.core.loadProgress().brief(false);
+        node.turn();
+        assertThat(client.received()).isEqualTo("nil");
+        assertThat(sentinel.received()).isEqualTo("+QUEUED");
+    }
+
+    @Test
+    void a_client_that_waits_hears_of_a_load_that_is_not_brief_after_all() {
+        loadBriefly();
+        assertThat(client.send("GET key")).isEmpty();
+
+        node.core.loadProgress().brief(false);
+        node.turn();
+
+        assertThat(client.received()).isEqualTo(LOADING);
+    }
 }

@@ -198,10 +198,15 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
                 return Progress.REFUSED;
             }
             target.empty();
+            // Redis reads so much before it looks at its clients again, so they never hear of a smaller load.
+            if (open.size() < core.settings().whole(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
+                target.holdClients();
+            }
             loading = loads.load(
                     new SnapshotLoad.Mode(false, false, false, open.size()), open, new SnapshotLoad.Listener() {});
             load = loading;
         }
+        target.releaseClientsIfOverdue();
         return switch (loading.turn()) {
             case LOADING -> Progress.BUSY;
             case LOADED -> finish(loading);

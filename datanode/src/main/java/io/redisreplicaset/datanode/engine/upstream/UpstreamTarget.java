@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /// What a snapshot from the upstream takes the place of: the data, its history, and the replicas that read it.
 final class UpstreamTarget {
+    /// How long clients wait for a small snapshot before they hear LOADING after all: the disk may stand still.
+    private static final long BRIEF_NANOS = 2_000_000_000;
+
     private final EngineCore core;
     private final ReplicationLineage lineage;
     private final Runnable letGoOfReaders;
@@ -18,6 +21,7 @@ final class UpstreamTarget {
     private final long offset;
     private boolean isHidden;
     private boolean isEmptied;
+    private long briefUntilNanos;
 
     /// @param letGoOfReaders ends whatever reads the data or its stream for others
     /// @param id the history that the snapshot is said to be of; empty where the upstream is too old to have one
@@ -110,7 +114,20 @@ final class UpstreamTarget {
         core.loading(true);
     }
 
+    /// Clients wait for the end of this load instead of hearing LOADING.
+    void holdClients() {
+        briefUntilNanos = core.clock().nanos() + BRIEF_NANOS;
+        core.loadProgress().brief(true);
+    }
+
+    void releaseClientsIfOverdue() {
+        if (core.clock().nanos() - briefUntilNanos >= 0) {
+            core.loadProgress().brief(false);
+        }
+    }
+
     private void show() {
+        core.loadProgress().brief(false);
         if (isHidden) {
             isHidden = false;
             core.loading(false);

@@ -224,4 +224,56 @@ final class UpstreamLoadsTest {
 
         assertThat(folder).isEmptyDirectory();
     }
+
+    private void beginToLoadFromFile() {
+        isMember = false;
+        load = load(disk);
+        byte[] copy = copy(1);
+        load.take(copy, 0, copy.length);
+        load.arrived();
+        disk.turns(1);
+        load.turn();
+        assertThat(node.core.isLoading()).isTrue();
+    }
+
+    @Test
+    void the_load_of_a_small_file_is_brief_until_the_file_has_its_name() {
+        beginToLoadFromFile();
+
+        do {
+            assertThat(node.core.loadProgress().isBrief()).isTrue();
+            disk.turns(1);
+        } while (load.turn() == Progress.BUSY);
+
+        assertThat(node.core.loadProgress().isBrief()).isFalse();
+        assertThat(node.digest()).isEqualTo(master.digest());
+    }
+
+    @Test
+    void nobody_waits_long_for_a_disk_that_stands_still() {
+        beginToLoadFromFile();
+
+        node.clock.advanceNanos(2_000_000_000L);
+
+        assertThat(load.turn()).isEqualTo(Progress.BUSY);
+        assertThat(node.core.loadProgress().isBrief()).isFalse();
+    }
+
+    @Test
+    void nobody_waits_for_a_load_that_was_given_up() {
+        beginToLoadFromFile();
+
+        load.cancel();
+
+        assertThat(node.core.loadProgress().isBrief()).isFalse();
+    }
+
+    @Test
+    void nobody_waits_for_a_large_file() {
+        node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 1024L);
+
+        beginToLoadFromFile();
+
+        assertThat(node.core.loadProgress().isBrief()).isFalse();
+    }
 }
