@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.membership.Bounds;
 import io.redisreplicaset.datanode.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,6 +17,8 @@ import java.util.Set;
 /// Who somebody is shows only when it has logged in. So one connection too many is heard, for `AUTH` alone and for a
 /// second at most, and refused then as it would have been at once. It has less time where many come together: then the
 /// first of them gives way to the next, so that they can't hold the places of the set among themselves.
+///
+/// Connections that never log in can't use up the places either: the older ones are closed before the limit is reached.
 public final class ConnectionLimit {
     public static final String REFUSAL = "ERR max number of clients reached";
 
@@ -23,6 +26,9 @@ public final class ConnectionLimit {
     static final int PLACES_FOR_THE_SET = 2 * Bounds.MAX_PEERS + 10;
 
     static final long PATIENCE_MILLIS = 1000;
+
+    /// So many connections may always be on their way to a login, and so many places are kept free of further ones.
+    private static final int PLACES_FOR_LOGINS = 32;
 
     private final EngineCore core;
     private final boolean isMember;
@@ -43,10 +49,31 @@ public final class ConnectionLimit {
     ///
     /// @return whether there is any
     boolean makeRoom() {
+        closeAnonymousIfCrowded();
         if (!isReached()) {
             return true;
         }
         return isMember && (!placesOfTheSetAreTaken() || refuseFirstStranger());
+    }
+
+    /// Half of the connections without a login go at once, so that a flood of them causes few walks over all clients.
+    private void closeAnonymousIfCrowded() {
+        long crowd = core.settings().whole(Directives.MAX_CLIENTS) - PLACES_FOR_LOGINS;
+        if (core.clients().size() < crowd || !core.access().needsLogin()) {
+            return;
+        }
+        List<Client> anonymous = core.clients().all().stream()
+                .filter(client -> !client.isAuthenticated() && client.kind() == Client.Kind.NORMAL)
+                .filter(client -> !strangers.contains(client))
+                .toList();
+        if (anonymous.size() > PLACES_FOR_LOGINS) {
+            for (Client client : anonymous.subList(0, anonymous.size() / 2)) {
+                if (!client.isClosing()) {
+                    core.stats().connectionsRejected++;
+                }
+                client.connection().close();
+            }
+        }
     }
 
     /// Clients that were here before `maxclients` was lowered keep their connections, and take no place of the set's.

@@ -90,4 +90,36 @@ final class ConnectionLimitTest {
         assertThat(next.isRefused()).isTrue();
         assertThat(next.received()).isEqualTo(REFUSAL);
     }
+
+    @Test
+    void connections_that_never_log_in_lock_nobody_out() {
+        EngineUnderTest guarded = new EngineUnderTest("maxclients 200", "requirepass secret");
+        ClientUnderTest early = guarded.client();
+        early.send("AUTH secret");
+        ClientUnderTest mute = guarded.client();
+        clients(guarded, 150);
+        assertThat(mute.isGone()).as("closed while places are plenty").isFalse();
+
+        for (int i = 0; i < 100; i++) {
+            ClientUnderTest late = guarded.client();
+            clients(guarded, 10);
+
+            assertThat(late.isGone()).isFalse();
+            assertThat(late.send("AUTH secret")).isEqualTo("+OK");
+        }
+        assertThat(mute.isGone()).isTrue();
+        assertThat(early.isGone()).isFalse();
+    }
+
+    @Test
+    void nobody_gives_way_once_no_login_is_needed() {
+        EngineUnderTest node = new EngineUnderTest("maxclients 200", "requirepass secret");
+        List<ClientUnderTest> early = clients(node, 100);
+        early.getFirst().send("AUTH secret");
+        early.getFirst().send("CONFIG", "SET", "requirepass", "");
+
+        clients(node, 101);
+
+        assertThat(early).noneMatch(ClientUnderTest::isGone);
+    }
 }
