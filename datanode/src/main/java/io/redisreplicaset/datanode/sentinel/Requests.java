@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.sentinel;
 
 import io.redisreplicaset.datanode.resp.RespValue;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,9 +87,11 @@ final class Requests {
         Optional<Group> meant = Address.parse(words.get(0), words.get(1))
                 .flatMap(address -> self.groups.values().stream()
                         .filter(group -> group.master.isAt(address))
-                        .findFirst());
+                        // The question has no name in it: all names of one master share their last vote.
+                        .max(Comparator.comparingLong(group -> group.agreement.vote.epoch())));
         Vote vote = Vote.NONE;
-        if (meant.isPresent() && Hello.isId(words.get(3))) {
+        // A Sentinel that has got a former peer's address asks itself, and has counted its own vote already.
+        if (meant.isPresent() && Hello.isId(words.get(3)) && !words.get(3).equals(self.id)) {
             meant.get().agreement.grant(new Vote(words.get(3), epoch));
             vote = meant.get().agreement.vote;
         }

@@ -111,4 +111,21 @@ final class HostileInputTest {
 
         assertFailsOverTo(6382);
     }
+
+    @Test
+    void a_sentinel_that_has_the_address_of_a_former_peer_does_not_count_its_own_vote_twice() {
+        world.sentinels.get(1).kill();
+        world.sentinels.get(2).kill();
+        sentinel.file = sentinel.file.stream()
+                .map(line -> line.replace(" 26381 ", " 26380 "))
+                .toList();
+        sentinel.restart();
+        world.run(1000);
+
+        master.kill();
+        world.run(15_000);
+
+        assertThat(world.story()).contains("+try-failover");
+        assertThat(world.leaders).isEmpty();
+    }
 }

@@ -28,6 +28,15 @@ final class SentinelMachineTest {
     }
 
     @Test
+    void gives_one_vote_an_epoch_for_a_master_that_it_watches_under_two_names() {
+        sentinel.ask("monitor alias 10.0.0.1 6380 1");
+        world.run(1000);
+        assertThat(sentinel.ask("failover alias")).isEqualTo("OK");
+
+        assertThat(sentinel.ask(VOTE + "1 " + OTHER)).isEqualTo("[0, " + SimSentinel.id(sentinel.port) + ", 1]");
+    }
+
+    @Test
     void gives_no_vote_that_its_disk_does_not_keep() {
         sentinel.diskIsFull = true;
 
