@@ -20,10 +20,23 @@ public final class ReplyParser {
     private int end;
     private int at;
     private final int maxPendingBytes;
+    private final int maxValues;
+    private int values;
 
     /// @param maxPendingBytes an incomplete reply larger than this is refused
     public ReplyParser(int maxPendingBytes) {
+        this(maxPendingBytes, Integer.MAX_VALUE);
+    }
+
+    /// @param maxValues a reply of more values, nested ones included, is refused
+    public ReplyParser(int maxPendingBytes, int maxValues) {
         this.maxPendingBytes = maxPendingBytes;
+        this.maxValues = maxValues;
+    }
+
+    /// The size of the buffer where a part of a reply waits in it, else 0.
+    public int heldBytes() {
+        return start == end ? 0 : buffer.length;
     }
 
     /// Adds bytes that have arrived.
@@ -51,6 +64,7 @@ public final class ReplyParser {
     /// @throws RespProtocolException the bytes can't be a reply
     public @Nullable RespValue next() {
         at = start;
+        values = 0;
         try {
             RespValue value = read(0);
             start = at;
@@ -70,6 +84,9 @@ public final class ReplyParser {
     private RespValue read(int depth) {
         if (depth > RespLimits.MAX_REPLY_DEPTH) {
             throw new RespProtocolException("reply nested deeper than " + RespLimits.MAX_REPLY_DEPTH);
+        }
+        if (++values > maxValues) {
+            throw new RespProtocolException("reply of more than " + maxValues + " values");
         }
         byte type = nextByte();
         return switch (type) {

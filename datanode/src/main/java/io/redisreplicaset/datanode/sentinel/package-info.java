@@ -18,6 +18,7 @@
 /// | `Group`, `Server`, `Peer` | one master's name; a master or replica in it; another Sentinel that watches it |
 /// | `Instance` | what servers and peers have in common: an address, and being down |
 /// | `Link`, `Pulse` | a connection that is opened again; the pings on it |
+/// | [ArrivingReplies] | from the bytes of all links to replies, in bounded memory |
 /// | `Gossip`, `Hello` | how Sentinels find one another and the newest configuration; their message |
 /// | `Agreement`, `Vote` | ODOWN and the election; a vote |
 /// | `Failover`, `ReplicaChoice`, `Repointing` | the stages of a leader; whom it promotes; the other replicas |

@@ -10,11 +10,11 @@ import io.netty.channel.ChannelOption;
 import io.netty.util.NetUtil;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
-import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.sentinel.Address;
+import io.redisreplicaset.datanode.sentinel.ArrivingReplies;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class SentinelLinks {
     private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
-    /// INFO has some 5 kB. Whoever sends more than this in one reply loses its connection.
-    private static final int MAX_REPLY_BYTES = 4 * 1024 * 1024;
-
     /// Whoever answers without reading loses its connection when so much waits to be sent.
     private static final int MAX_UNSENT_BYTES = 1024 * 1024;
 
@@ -41,6 +38,7 @@ public final class SentinelLinks {
     private final Settings settings;
     private final Supplier<SentinelMachine> machine;
     private final Map<Long, Session> sessions = new HashMap<>();
+    private final ArrivingReplies replies = new ArrivingReplies();
     private final SharedReadBuffer readBuffer = new SharedReadBuffer(OwnerLoop.READ_BYTES);
     private final RespWriter scratch = new RespWriter(512);
 
@@ -83,7 +81,6 @@ public final class SentinelLinks {
 
     private final class Session extends ChannelInboundHandlerAdapter {
         private final long connection;
-        private final ReplyParser replies = new ReplyParser(MAX_REPLY_BYTES);
         private @Nullable ChannelHandlerContext context;
 
         Session(long connection) {
@@ -124,6 +121,7 @@ public final class SentinelLinks {
         }
 
         void end() {
+            replies.forget(connection);
             if (sessions.remove(connection) != null) {
                 machine.get().disconnected(connection);
             }
@@ -146,9 +144,7 @@ public final class SentinelLinks {
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             try {
-                byte[] arrived = ByteBufUtil.getBytes(bytes);
-                replies.feed(arrived, 0, arrived.length);
-                for (RespValue reply = replies.next(); reply != null; reply = replies.next()) {
+                for (RespValue reply : replies.read(connection, ByteBufUtil.getBytes(bytes))) {
                     machine.get().received(connection, reply);
                 }
             } catch (RespProtocolException broken) {
