@@ -54,7 +54,6 @@ public final class PeerServer implements Server {
     }
 
     public static PeerServer startAt(int port, Path folder, String... directives) throws IOException {
-        Path log = Files.createTempFile(folder, "redis", ".log");
         List<String> command = new ArrayList<>(List.of(
                 "/usr/bin/redis-server",
                 "--port",
@@ -68,12 +67,25 @@ public final class PeerServer implements Server {
                 "--enable-debug-command",
                 "yes"));
         command.addAll(List.of(directives));
+        return run(command, port, folder, "Ready to accept connections");
+    }
+
+    /// A real redis-sentinel, which rewrites its file.
+    public static PeerServer sentinel(Path file) throws IOException {
+        int port = freePort();
+        List<String> command = List.of(
+                "/usr/bin/redis-sentinel", file.toString(), "--port", Integer.toString(port), "--bind", "127.0.0.1");
+        return run(command, port, file.resolveSibling("."), "Sentinel ID is");
+    }
+
+    private static PeerServer run(List<String> command, int port, Path folder, String readyLine) throws IOException {
+        Path log = Files.createTempFile(folder, "redis", ".log");
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         PeerServer server = new PeerServer(process, port, log);
-        server.awaitLog("Ready to accept connections");
+        server.awaitLog(readyLine);
         return server;
     }
 

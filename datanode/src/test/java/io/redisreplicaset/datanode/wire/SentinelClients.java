@@ -1,7 +1,10 @@
 package io.redisreplicaset.datanode.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
@@ -26,7 +29,12 @@ final class SentinelClients implements AutoCloseable {
 
     private final JedisSentinelPool jedis;
     private final RedisClient lettuceClient = RedisClient.create();
-    private final StatefulRedisMasterReplicaConnection<String, String> lettuce;
+
+    /// Asks a Sentinel whenever it connects again.
+    private final StatefulRedisConnection<String, String> lettuce;
+
+    /// Asks five seconds after an event: a constant of the library.
+    private final StatefulRedisMasterReplicaConnection<String, String> masterReplica;
 
     SentinelClients(String name, List<Integer> ports) {
         var login = DefaultJedisClientConfig.builder()
@@ -40,7 +48,8 @@ final class SentinelClients implements AutoCloseable {
                 login);
         RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId(name).withPassword(PASSWORD.toCharArray());
         ports.forEach(port -> uri.withSentinel("127.0.0.1", port, PASSWORD));
-        lettuce = MasterReplica.connect(lettuceClient, StringCodec.UTF8, uri.build());
+        lettuce = lettuceClient.connect(uri.build());
+        masterReplica = MasterReplica.connect(lettuceClient, StringCodec.UTF8, uri.build());
     }
 
     static String ask(int port, String... words) {
@@ -64,13 +73,22 @@ final class SentinelClients implements AutoCloseable {
     String write(String value, long sinceNanos) {
         Map<String, Long> millis = new TreeMap<>();
         Map<String, Callable<String>> writes = Map.of(
-                "jedis", () -> writeWithJedis(value),
-                "lettuce", () -> lettuce.async().set("lettuce", value).get(100, TimeUnit.MILLISECONDS));
-        for (String library : List.of("jedis", "lettuce")) {
+                "jedis",
+                () -> writeWithJedis(value),
+                "lettuce",
+                () -> lettuce.async().set("lettuce", value).get(100, TimeUnit.MILLISECONDS),
+                "masterReplica",
+                () -> masterReplica.async().set("masterReplica", value).get(100, TimeUnit.MILLISECONDS));
+        for (String library : List.of("jedis", "lettuce", "masterReplica")) {
             await(() -> Objects.requireNonNull(writes.get(library)).call().equals("OK"));
             millis.put(library, (System.nanoTime() - sinceNanos) / 1_000_000);
         }
         return millis + " ms";
+    }
+
+    static void assertAllWrote(String value, int port) {
+        assertThat(ask(port, "MGET", "jedis", "lettuce", "masterReplica"))
+                .isEqualTo(List.of(value, value, value).toString());
     }
 
     private String writeWithJedis(String value) {
@@ -83,6 +101,7 @@ final class SentinelClients implements AutoCloseable {
     public void close() {
         jedis.close();
         lettuce.close();
+        masterReplica.close();
         lettuceClient.shutdown(Duration.ZERO, Server.PATIENCE);
     }
 }

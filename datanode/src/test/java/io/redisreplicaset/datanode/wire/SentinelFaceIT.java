@@ -62,7 +62,7 @@ final class SentinelFaceIT {
 
                 System.out.println("From the kill to a write, with the face: " + clients.write("after", killed));
             }
-            assertThat(ask(set.node(1).port(), "MGET", "jedis", "lettuce")).isEqualTo("[after, after]");
+            SentinelClients.assertAllWrote("after", set.node(1).port());
         }
     }
 

@@ -5,6 +5,7 @@ import static io.redisreplicaset.datanode.wire.SentinelClients.ask;
 import static io.redisreplicaset.datanode.wire.SentinelClients.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;
@@ -16,7 +17,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Sentinels as processes.
 final class SentinelIT {
@@ -67,13 +71,52 @@ final class SentinelIT {
             System.out.println("From the kill to a write, with a Sentinel: " + clients.write("after", killed));
         }
 
-        assertThat(ask(replica.port(), "MGET", "jedis", "lettuce")).isEqualTo("[after, after]");
+        SentinelClients.assertAllWrote("after", replica.port());
         String told = "m leader start 127.0.0.1 " + master.port() + " 127.0.0.1 " + replica.port() + "\n";
         await(() -> Files.readString(folder.resolve("told")).equals(told));
         Path file = folder.resolve("sentinel.conf");
         assertThat(Files.readAllLines(file)).contains("sentinel monitor m 127.0.0.1 " + replica.port() + " 1");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
+    }
+
+    private Server redisSentinel(String name, String text) throws IOException {
+        started.add(
+                PeerServer.sentinel(Files.writeString(folder.resolve(name), "requirepass " + PASSWORD + "\n" + text)));
+        return started.getLast();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Program.class)
+    @EnabledIfSystemProperty(named = "sentinel.figures", matches = "true", disabledReason = "a measurement")
+    void jedis_and_lettuce_follow_three_sentinels(Program program) throws IOException {
+        Server master = server("master");
+        Server replica = server("replica", "--slaveof", "127.0.0.1 " + master.port());
+        replica.awaitLog("MASTER <-> REPLICA sync: Finished");
+        String text = """
+                sentinel monitor m 127.0.0.1 %d 2
+                sentinel auth-pass m foobared
+                sentinel down-after-milliseconds m 1000
+                sentinel failover-timeout m 5000
+                """.formatted(master.port());
+        List<Integer> ports = new ArrayList<>();
+        for (String name : List.of("a.conf", "b.conf", "c.conf")) {
+            ports.add((program == Program.NODE ? sentinel(name, text) : redisSentinel(name, text)).port());
+        }
+        for (int port : ports) {
+            await(() -> ask(port, "SENTINEL", "CKQUORUM", "m").startsWith("OK 3")
+                    && ask(port, "SENTINEL", "REPLICAS", "m").contains("master-link-status, ok"));
+        }
+
+        try (SentinelClients clients = new SentinelClients("m", ports)) {
+            clients.write("before", 0);
+            long killed = System.nanoTime();
+            master.killAtOnce();
+            System.out.println(
+                    "From the kill to a write, Sentinels of " + program + ": " + clients.write("after", killed));
+        }
+
+        SentinelClients.assertAllWrote("after", replica.port());
     }
 
     @Test
