@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// What kills a master, and how long its clients notice.
@@ -46,6 +47,14 @@ final class FailoverE2E {
                 .report("kill -9", BAR);
 
         set.awaitReasons("FailoverStarted", "FailoverCompleted");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "rrs.e2e.rounds", matches = ".+", disabledReason = "for config/bench/cluster")
+    void a_client_of_the_sentinel_ports_follows_a_kill() throws IOException, InterruptedException {
+        new Rounds(CLUSTER, set, set::sentinelWriter)
+                .strike(master -> CLUSTER.signal(CLUSTER.namespace(), master, "KILL"))
+                .report("kill -9, by Sentinel", BAR);
     }
 
     @Test

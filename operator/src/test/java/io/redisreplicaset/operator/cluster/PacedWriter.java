@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -23,7 +24,7 @@ final class PacedWriter implements AutoCloseable {
     /// Longer than a switchover may hold a write.
     static final int REPLY_MILLIS = 6_000;
 
-    private final HostAndPort door;
+    private final Supplier<HostAndPort> door;
     private final String password;
     private final int replyMillis;
     private final List<String> acknowledged = new ArrayList<>();
@@ -33,8 +34,9 @@ final class PacedWriter implements AutoCloseable {
     private long longestGapNanos;
     private int lostConnections;
 
+    /// @param door asked before each connection; may throw what connecting throws
     /// @param replyMillis how long it waits for a reply before it takes the connection for dead
-    PacedWriter(HostAndPort door, String password, int replyMillis) {
+    PacedWriter(Supplier<HostAndPort> door, String password, int replyMillis) {
         this.door = door;
         this.password = password;
         this.replyMillis = replyMillis;
@@ -76,7 +78,7 @@ final class PacedWriter implements AutoCloseable {
 
     private Jedis connect() {
         Jedis connection = new Jedis(
-                door,
+                door.get(),
                 DefaultJedisClientConfig.builder()
                         .password(password)
                         .connectionTimeoutMillis(CONNECT_MILLIS)
@@ -131,7 +133,7 @@ final class PacedWriter implements AutoCloseable {
 
     /// The Service may lead nowhere for a moment.
     private Jedis awaitConnection() {
-        return await("the master at " + door)
+        return await("a connection to the master")
                 .atMost(UserSet.PATIENCE)
                 .ignoreException(JedisConnectionException.class)
                 .until(this::connect, Jedis::isConnected);

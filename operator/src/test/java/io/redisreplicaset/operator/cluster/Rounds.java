@@ -7,8 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
-/// The same blow to the master of a set, round after round, and what a client of its Service notices.
+/// The same blow to the master of a set, round after round, and what a client notices.
 final class Rounds {
     /// More of them for a benchmark: `config/bench/cluster`.
     static final int COUNT = Integer.getInteger("rrs.e2e.rounds", 5);
@@ -18,13 +19,20 @@ final class Rounds {
 
     private final KubernetesCluster cluster;
     private final UserSet set;
+    private final IntFunction<PacedWriter> writers;
     private final List<Duration> gaps = new ArrayList<>();
     private final List<Integer> reconnects = new ArrayList<>();
     private int acknowledged;
 
     Rounds(KubernetesCluster cluster, UserSet set) {
+        this(cluster, set, set::writer);
+    }
+
+    /// @param writers makes the client of a round, given how many milliseconds it waits for a reply
+    Rounds(KubernetesCluster cluster, UserSet set, IntFunction<PacedWriter> writers) {
         this.cluster = cluster;
         this.set = set;
+        this.writers = writers;
     }
 
     /// What happens to the master, or to the whole set.
@@ -59,7 +67,7 @@ final class Rounds {
     }
 
     private PacedWriter writing(int replyMillis) {
-        PacedWriter writer = set.writer(replyMillis);
+        PacedWriter writer = writers.apply(replyMillis);
         await().atMost(UserSet.PATIENCE).pollDelay(WARM_UP).until(() -> writer.acknowledgedCount() > 0);
         writer.takeLongestGap();
         return writer;

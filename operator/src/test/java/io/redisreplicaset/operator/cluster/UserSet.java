@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -38,6 +39,7 @@ public final class UserSet {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final int REDIS = 6379;
+    private static final int SENTINEL = 26379;
     private static final int HTTPS = 443;
     private static final int REACHABLE_MILLIS = 500;
 
@@ -164,7 +166,36 @@ public final class UserSet {
     }
 
     PacedWriter writer(int replyMillis) {
-        return new PacedWriter(masterDoor(), password(), replyMillis);
+        HostAndPort door = masterDoor();
+        return new PacedWriter(() -> door, password(), replyMillis);
+    }
+
+    /// A writer that asks the Sentinel ports of the present pods, and connects to the master's pod itself.
+    PacedWriter sentinelWriter(int replyMillis) {
+        assumeTrue(servicesAreReachable(), "this machine is outside of the cluster's network");
+        List<HostAndPort> sentinels = pods().stream()
+                .map(pod -> new HostAndPort(pod.getStatus().getPodIP(), SENTINEL))
+                .toList();
+        String password = password();
+        return new PacedWriter(() -> askForMaster(sentinels, password), password, replyMillis);
+    }
+
+    private HostAndPort askForMaster(List<HostAndPort> sentinels, String password) {
+        var login = DefaultJedisClientConfig.builder()
+                .password(password)
+                .timeoutMillis(REACHABLE_MILLIS)
+                .build();
+        for (HostAndPort each : sentinels) {
+            try (Jedis sentinel = new Jedis(each, login)) {
+                List<String> address = sentinel.sentinelGetMasterAddrByName(name);
+                if (address != null && !address.isEmpty()) {
+                    return new HostAndPort(address.getFirst(), Integer.parseInt(address.getLast()));
+                }
+            } catch (JedisConnectionException down) {
+                // The next Sentinel may answer.
+            }
+        }
+        throw new JedisConnectionException("none of " + sentinels + " names a master");
     }
 
     /// Where its Service leads to the master: the Service itself where this machine reaches it, else one on a port of
