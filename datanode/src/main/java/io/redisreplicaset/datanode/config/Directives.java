@@ -229,6 +229,13 @@ public final class Directives {
     public static final Directive<String> REPLICASET_NAME = text("replicaset-name", "", Change.START);
     /// The password itself is no directive: none of `CONFIG GET`, `ps` and a configuration file may show it.
     public static final Directive<String> REPLICASET_PASSWORD_FILE = text("replicaset-password-file", "", Change.START);
+
+    /// Holds the [Profile] of the set; empty for none.
+    public static final Directive<String> REPLICASET_PROFILE_FILE = text("replicaset-profile-file", "", Change.START);
+
+    /// Where the node keeps the last profile that it was sent, since a mounted file lags behind; empty for nowhere.
+    public static final Directive<String> REPLICASET_PROFILE_COPY = text("replicaset-profile-copy", "", Change.START);
+
     public static final Directive<String> REPLICASET_DURABILITY =
             choice("replicaset-durability", "async", Change.START, "async", "quorum", "quorum-fsync");
     public static final Directive<Long> REPLICASET_DETECTION_MILLIS =

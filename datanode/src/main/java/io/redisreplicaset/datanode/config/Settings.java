@@ -35,6 +35,12 @@ public final class Settings {
         return value == null ? directive.defaultValue() : (T) value;
     }
 
+    public Settings copy() {
+        Settings copy = new Settings();
+        copy.values.putAll(values);
+        return copy;
+    }
+
     public boolean isOn(Directive<Boolean> directive) {
         return get(directive);
     }

@@ -20,6 +20,7 @@
 /// | `EventClasses`, [Percentiles] | `notify-keyspace-events`; `latency-tracking-info-percentiles` |
 /// | [OomScores], [SignalOptions] | `oom-score-adj-values`; `shutdown-on-sigterm` and `shutdown-on-sigint` |
 /// | [UpstreamAddress] | `replicaof` |
+/// | [Profile] | what the coordinator of a set changes on running nodes |
 @NullMarked
 package io.redisreplicaset.datanode.config;
 

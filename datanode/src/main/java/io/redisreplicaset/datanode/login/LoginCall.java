@@ -39,12 +39,14 @@ public final class LoginCall {
         if (words.length != 3 || !words[0].equals(PROOF) || !SetPassword.isNonce(words[1])) {
             return Optional.empty();
         }
-        byte[] wanted = utf8(password.proof("node", address, nonce, words[1]));
-        if (!MessageDigest.isEqual(wanted, utf8(words[2]))) {
-            return Optional.empty();
+        for (byte[] key : password.keys()) {
+            byte[] wanted = utf8(SetPassword.proof(key, "node", address, nonce, words[1]));
+            if (MessageDigest.isEqual(wanted, utf8(words[2]))) {
+                String own = SetPassword.proof(key, "caller", address, nonce, words[1]);
+                return Optional.of(List.of("AUTH", "replicaset", PROOF, own));
+            }
         }
-        String own = password.proof("caller", address, nonce, words[1]);
-        return Optional.of(List.of("AUTH", "replicaset", PROOF, own));
+        return Optional.empty();
     }
 
     private static byte[] utf8(String text) {

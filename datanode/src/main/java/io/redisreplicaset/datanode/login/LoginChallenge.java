@@ -5,13 +5,13 @@ import java.security.MessageDigest;
 
 /// The node's half of one login: what it told a caller, and what it wants to hear. Good for one answer.
 public final class LoginChallenge {
-    private final SetPassword password;
+    private final byte[] key;
     private final String address;
     private final String callerNonce;
     private final String nodeNonce;
 
-    LoginChallenge(SetPassword password, String address, String callerNonce, String nodeNonce) {
-        this.password = password;
+    LoginChallenge(byte[] key, String address, String callerNonce, String nodeNonce) {
+        this.key = key;
         this.address = address;
         this.callerNonce = callerNonce;
         this.nodeNonce = nodeNonce;
@@ -19,12 +19,13 @@ public final class LoginChallenge {
 
     /// The reply to the caller's hello.
     public String reply() {
-        return LoginCall.PROOF + " " + nodeNonce + " " + password.proof("node", address, callerNonce, nodeNonce);
+        return LoginCall.PROOF + " " + nodeNonce + " "
+                + SetPassword.proof(key, "node", address, callerNonce, nodeNonce);
     }
 
     /// Whether the caller knows the password. Takes as long for a wrong proof as for the right one.
     public boolean isMetBy(byte[] proof) {
-        String wanted = password.proof("caller", address, callerNonce, nodeNonce);
+        String wanted = SetPassword.proof(key, "caller", address, callerNonce, nodeNonce);
         return MessageDigest.isEqual(wanted.getBytes(StandardCharsets.US_ASCII), proof);
     }
 }

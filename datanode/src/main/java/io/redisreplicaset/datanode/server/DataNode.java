@@ -95,6 +95,7 @@ final class DataNode {
 
     private DataNode(CommandLine line) throws IOException, ConfigException {
         settings = line.settings();
+        ProfileFiles profiles = new ProfileFiles(settings);
         files = ProcessFiles.prepare(settings);
         log = LogWriter.open(settings, line.sentinel().isPresent());
         line.warnings().forEach(log::warning);
@@ -154,7 +155,7 @@ final class DataNode {
                         replication,
                         snapshots,
                         config,
-                        control,
+                        new ProfileCommand(control, core, profiles),
                         transfers,
                         shutdown,
                         new NodeCircumstances(core, replication, snapshots, gate),

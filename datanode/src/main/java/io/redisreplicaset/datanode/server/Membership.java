@@ -56,11 +56,7 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         } catch (IllegalArgumentException invalid) {
             throw new ConfigException("replicaset: " + invalid.getMessage());
         }
-        if (config.waitsForDisk()) {
-            settings.set(Directives.APPEND_ONLY, true);
-            settings.set(Directives.APPEND_FSYNC, "always");
-            settings.set(Directives.NO_FSYNC_ON_REWRITE, false);
-        }
+        fitToDurability(settings);
         SetPassword password = PasswordFile.ofTheSet(settings);
         MetaFile disk = MetaFile.lock(folder);
         disk.damage().ifPresent(what -> core.log().warning("One of two copies is used: " + what));
@@ -68,6 +64,15 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config.heartbeatPeriodNanos());
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
         return Optional.of(new Membership(member, peers, masterPort, disk));
+    }
+
+    /// With `quorum-fsync` every write is fsynced, whatever else the settings say.
+    static void fitToDurability(Settings settings) {
+        if (settings.get(Directives.REPLICASET_DURABILITY).equals("quorum-fsync")) {
+            settings.set(Directives.APPEND_ONLY, true);
+            settings.set(Directives.APPEND_FSYNC, "always");
+            settings.set(Directives.NO_FSYNC_ON_REWRITE, false);
+        }
     }
 
     private static void requireOwnSentinelPort(Settings settings) throws ConfigException {

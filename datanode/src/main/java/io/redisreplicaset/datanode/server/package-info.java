@@ -38,6 +38,7 @@
 /// | `NodeView`, `NodeMetrics` | what was published last; the same as metrics |
 /// | `ServerLines` | what INFO tells of the process |
 /// | `LogWriter`, `StackTraceText` | the log; a stack trace in it |
+/// | `ProfileFiles`, `ProfileCommand` | a member's settings, users and passwords: at the start; while it runs |
 @NullMarked
 package io.redisreplicaset.datanode.server;
 

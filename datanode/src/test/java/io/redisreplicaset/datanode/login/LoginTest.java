@@ -97,9 +97,48 @@ final class LoginTest {
     @MethodSource("vectors")
     void proofs_are_those_of_the_protocol(String line) {
         String[] vector = line.split("\t", -1);
-        SetPassword password = new SetPassword(vector[0], new Random(1));
+        byte[] key = bytes(vector[0]);
 
-        assertThat(password.proof("node", vector[1], vector[2], vector[3])).isEqualTo(vector[4]);
-        assertThat(password.proof("caller", vector[1], vector[2], vector[3])).isEqualTo(vector[5]);
+        assertThat(SetPassword.proof(key, "node", vector[1], vector[2], vector[3]))
+                .isEqualTo(vector[4]);
+        assertThat(SetPassword.proof(key, "caller", vector[1], vector[2], vector[3]))
+                .isEqualTo(vector[5]);
+    }
+
+    @Test
+    void a_caller_in_a_rotation_logs_in_by_either_password_and_afterwards_by_the_new_one_alone() {
+        ours.replace(List.of("of-the-set", "of-another-set"));
+        for (SetPassword node : List.of(sameElsewhere, another)) {
+            LoginCall call = ours.call(ADDRESS);
+            LoginChallenge challenge = answerTo(call, node, ADDRESS);
+            assertThat(challenge.isMetBy(
+                            bytes(call.proof(challenge.reply()).orElseThrow().getLast())))
+                    .isTrue();
+        }
+
+        ours.replace(List.of("of-another-set"));
+
+        LoginCall call = ours.call(ADDRESS);
+        assertThat(call.proof(answerTo(call, sameElsewhere, ADDRESS).reply())).isEmpty();
+        assertThat(ours.is(bytes("of-the-set"))).isFalse();
+    }
+
+    @Test
+    void a_login_that_has_begun_outlives_a_step_of_the_rotation() {
+        LoginCall call = ours.call(ADDRESS);
+        LoginChallenge challenge = answerTo(call, sameElsewhere, ADDRESS);
+
+        sameElsewhere.replace(List.of("next", "of-the-set"));
+
+        assertThat(challenge.isMetBy(
+                        bytes(call.proof(challenge.reply()).orElseThrow().getLast())))
+                .isTrue();
+    }
+
+    @Test
+    void unseals_nothing_that_was_not_sealed() {
+        for (String text : List.of("", "?", "AAAA", "A".repeat(16), "A".repeat(20), "A".repeat(80))) {
+            assertThat(ours.unseal(text)).as(text).isEmpty();
+        }
     }
 }

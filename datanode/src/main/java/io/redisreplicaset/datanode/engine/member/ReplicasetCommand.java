@@ -220,6 +220,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Hold writes for at most that long; 0 lets them go on, also where a promise came to nothing.",
                 "PEERS <setId> [<name> <host> <port> ...]",
                 "    The other nodes of the set, for heartbeats.",
+                "PROFILE [TRY|KEEP <sealed>]",
+                "    Put settings, users and passwords in force; tell the serial of those that are.",
                 "WATCH",
                 "    Push the status at every change.",
                 "HEARTBEAT <setId> <nodeId> <name> <promisedEpoch>",

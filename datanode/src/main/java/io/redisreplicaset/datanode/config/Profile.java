@@ -1,0 +1,92 @@
+package io.redisreplicaset.datanode.config;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What the coordinator of a set changes on running nodes: settings, users and passwords. The format is in
+/// `config/docs/node-protocol.md`.
+///
+/// @param serial a later profile has a greater one
+/// @param users the rules of each, its passwords among them
+/// @param setPasswords the node proves itself with the first; none leaves the password of the set as it is
+public record Profile(
+        long serial, Map<Directive<?>, String> config, Map<String, List<String>> users, List<String> setPasswords) {
+    public static final Profile NONE = new Profile(0, Map.of(), Map.of(), List.of());
+
+    /// @throws ConfigException the text is cut off or malformed, or names a directive that can't be changed live
+    public static Profile parse(String text) throws ConfigException {
+        if (!text.endsWith("\nend\n")) {
+            throw new ConfigException("wanted a profile whose last line is 'end', got one that is cut off");
+        }
+        long serial = 0;
+        Map<Directive<?>, String> config = new LinkedHashMap<>();
+        Map<String, List<String>> users = new LinkedHashMap<>();
+        List<String> setPasswords = new ArrayList<>();
+        for (String line : text.lines().toList()) {
+            String[] words = line.split(" ", 3);
+            try {
+                switch (words[0]) {
+                    case "serial" -> serial = Long.parseLong(words[1]);
+                    case "config" -> config.put(live(words[1]), words[2]);
+                    case "user" -> rulesOf(users, words[1]).addAll(List.of(words[2].split(" ", -1)));
+                    case "password" -> rulesOf(users, words[1]).add("#" + words[2].split(" ", 2)[0]);
+                    case "set-password" -> setPasswords.add(decoded(words[1]));
+                    default -> {} // a note of the coordinator's, or a line of a later release
+                }
+            } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+                // The first word alone: the rest may be a password.
+                throw new ConfigException("a line '" + words[0] + "' of the profile is malformed");
+            }
+        }
+        return new Profile(serial, config, users, setPasswords);
+    }
+
+    private static String decoded(String base64) throws ConfigException {
+        if (base64.isEmpty()) {
+            throw new ConfigException("set-password: wanted a password, got nothing");
+        }
+        return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    }
+
+    private static List<String> rulesOf(Map<String, List<String>> users, String name) {
+        return users.computeIfAbsent(name, _ -> new ArrayList<>(List.of("reset", "resetchannels", "on")));
+    }
+
+    private static Directive<?> live(String name) throws ConfigException {
+        Directive<?> directive = Directives.find(name);
+        if (directive == null || directive.change() != Directive.Change.LIVE) {
+            throw new ConfigException(
+                    name + (directive == null ? ": unknown directive" : ": is read at the start only"));
+        }
+        return directive;
+    }
+
+    /// The settings of a node that has this profile.
+    ///
+    /// @param base the node's settings without any profile; not changed
+    public Settings over(Settings base) throws ConfigException {
+        Settings settings = base.copy();
+        putInto(settings);
+        return settings;
+    }
+
+    /// @throws ConfigException names the directive whose value is wrong
+    public void putInto(Settings settings) throws ConfigException {
+        for (Map.Entry<Directive<?>, String> each : config.entrySet()) {
+            try {
+                settings.apply(settings.check(each.getKey(), List.of(each.getValue())));
+            } catch (ConfigException refused) {
+                throw new ConfigException(each.getKey().name() + ": " + refused.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "profile " + serial;
+    }
+}

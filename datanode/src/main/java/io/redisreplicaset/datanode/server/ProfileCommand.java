@@ -1,0 +1,113 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.MembershipControl;
+import io.redisreplicaset.datanode.command.acl.ProfileUsers;
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Profile;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.login.SetPassword;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// `REPLICASET PROFILE [TRY|KEEP <sealed>]`; all other subcommands are passed on. A profile is put in force whole or
+/// not at all, and only if the node could also start with it.
+final class ProfileCommand implements MembershipControl {
+    private final MembershipControl member;
+    private final EngineCore core;
+    private final ProfileFiles files;
+    private Profile inForce;
+
+    /// The profile that a restart would bring.
+    private Profile kept;
+
+    /// Puts the users and passwords of the first profile in force, before anybody can connect.
+    ProfileCommand(MembershipControl member, EngineCore core, ProfileFiles files) throws ConfigException {
+        this.member = member;
+        this.core = core;
+        this.files = files;
+        inForce = files.first();
+        kept = inForce;
+        ProfileUsers.define(core.access().users(), inForce);
+        member.password().ifPresent(password -> password.replace(files.first().setPasswords()));
+    }
+
+    @Override
+    public boolean isMember() {
+        return member.isMember();
+    }
+
+    @Override
+    public Optional<SetPassword> password() {
+        return member.password();
+    }
+
+    @Override
+    public void run(Invocation in) {
+        if (!in.client().isControl() || !in.is(1, "profile")) {
+            member.run(in);
+            return;
+        }
+        if (in.count() == 4 && (in.is(2, "try") || in.is(2, "keep"))) {
+            take(in);
+        } else if (in.count() != 2) {
+            throw ErrorReply.syntax();
+        }
+        in.reply().integer(inForce.equals(kept) ? kept.serial() : 0);
+    }
+
+    private void take(Invocation in) {
+        in.secret(3);
+        if (in.node().scripts().isBusy()) {
+            throw in.node().scripts().busy();
+        }
+        SetPassword password = password().orElseThrow();
+        String text = password.unseal(in.text(3))
+                .orElseThrow(() -> new ErrorReply("ERR the profile is not sealed with the password of this node"));
+        try {
+            Profile next = Profile.parse(text);
+            if (next.serial() < kept.serial()) {
+                throw new ErrorReply("STALEPROFILE wanted serial " + kept.serial() + " or more, got " + next.serial());
+            }
+            ProfileUsers.check(next);
+            configure(in, next);
+            ProfileUsers.change(in, inForce, next);
+            password.replace(next.setPasswords());
+            inForce = next;
+            if (in.is(2, "keep")) {
+                files.keep(text);
+                kept = next;
+                core.log().notice("Profile " + next.serial() + " of the set is in force");
+            }
+        } catch (ConfigException refused) {
+            throw new ErrorReply("BADPROFILE " + refused.getMessage());
+        } catch (IOException failed) {
+            throw new ErrorReply(
+                    "ERR the profile is in force, but its copy can't be written: " + PlainReason.of(failed));
+        }
+    }
+
+    /// One CONFIG SET that leads to the values which a start with the profile would give.
+    private void configure(Invocation in, Profile next) throws ConfigException {
+        if (next.config().equals(inForce.config())) {
+            return;
+        }
+        Settings wanted = next.over(files.base());
+        SystemMemory.fit(wanted, core.log());
+        Membership.fitToDurability(wanted);
+        List<String> namesAndValues = Stream.concat(inForce.config().keySet().stream(), next.config().keySet().stream())
+                .distinct()
+                .flatMap(directive -> Stream.of(directive.name(), wanted.render(directive)))
+                .toList();
+        try {
+            in.node().config().set(namesAndValues, false);
+        } catch (ErrorReply refused) {
+            throw new ConfigException(refused.text());
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Profile;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/// Where a member finds its profile at the start: in the file that it is given, or in its own copy of the last one that
+/// it was sent. A kubelet renews a mounted file up to a minute late, so the later of the two counts.
+final class ProfileFiles {
+    private final Settings base;
+    private final Profile first;
+    private final AwaitedFileWork disk = new AwaitedFileWork();
+
+    /// Reads the profile, and puts its directives into the settings.
+    ProfileFiles(Settings settings) throws ConfigException {
+        base = settings.copy();
+        Profile given = read(settings.get(Directives.REPLICASET_PROFILE_FILE));
+        Profile copy = readCopy(settings.get(Directives.REPLICASET_PROFILE_COPY));
+        first = copy.serial() > given.serial() ? copy : given;
+        first.putInto(settings);
+    }
+
+    private static Profile read(String path) throws ConfigException {
+        try {
+            return path.isEmpty() ? Profile.NONE : Profile.parse(Files.readString(Path.of(path)));
+        } catch (IOException unreadable) {
+            throw new ConfigException("can't read the profile " + path + ": " + PlainReason.of(unreadable));
+        }
+    }
+
+    private static Profile readCopy(String path) {
+        try {
+            return read(path);
+        } catch (ConfigException absentOrCutOff) {
+            // The copy is not fsynced: after a power cut the given file is mounted anew, and is the latest.
+            return Profile.NONE;
+        }
+    }
+
+    /// The settings without any profile: a directive that leaves the profile goes back to its value here.
+    Settings base() {
+        return base;
+    }
+
+    /// The profile that the node started with.
+    Profile first() {
+        return first;
+    }
+
+    /// Replaces the copy, which only this user can read.
+    void keep(String text) throws IOException {
+        String path = base.get(Directives.REPLICASET_PROFILE_COPY);
+        if (path.isEmpty()) {
+            return;
+        }
+        disk.run(() -> {
+            Path whole = Path.of(path + ".new");
+            Files.deleteIfExists(whole);
+            Files.createFile(whole, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            return Files.move(Files.writeString(whole, text), Path.of(path), StandardCopyOption.ATOMIC_MOVE);
+        });
+    }
+}
