@@ -31,7 +31,7 @@ rules:
     verbs: [create, get, list, patch, watch]
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [create, get]
+    verbs: [create, get, update]
   - apiGroups: ["", events.k8s.io]
     resources: [events]
     verbs: [create, patch]

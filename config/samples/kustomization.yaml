@@ -3,5 +3,6 @@ kind: Kustomization
 resources:
   - cache.yaml
   - quorum.yaml
+  - users.yaml
   - chain.yaml
   - persistent.yaml

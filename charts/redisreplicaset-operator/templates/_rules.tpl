@@ -30,7 +30,7 @@ none; it deletes pods and volumes, and leaves the rest to the garbage collector;
   verbs: [create, get, list, patch, watch]
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [create, get]
+  verbs: [create, get, update]
 - apiGroups: ["", events.k8s.io]
   resources: [events]
   verbs: [create, patch]

@@ -41,4 +41,5 @@
 - {case: a password after all, field: spec.auth, from: {}, to: {auth: {secretRef: {name: mine}}}}
 - {case: another password, field: spec.auth, from: {auth: {secretRef: {name: mine}}}, to: {auth: {secretRef: {name: yours}}}}
 - {case: no password of the user's after all, field: spec.auth, from: {auth: {secretRef: {name: mine}}}, to: {}}
+- {case: a user after all, from: {}, to: {auth: {users: [{name: "a", rules: "%R~a:* allchannels +@read (~b +set)", secretRef: {name: s}}]}}}
 - {case: an auth that says nothing, from: {}, to: {auth: {}}}

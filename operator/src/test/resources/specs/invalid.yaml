@@ -48,6 +48,15 @@
 - {case: a second directive, field: spec.config, spec: {config: {maxmemory: "--requirepass"}}}
 - {case: a number where a string is wanted, field: spec.config.timeout, spec: {config: {timeout: 0}}}
 - {case: a value too long, field: spec.config, spec: {config: {maxmemory: "${repeat:513}"}}}
+- {case: the default user, field: "spec.auth.users[0].name", spec: {auth: {users: [{name: "default", rules: "+get", secretRef: {name: s}}]}}}
+- {case: the operator's user, field: "spec.auth.users[0].name", spec: {auth: {users: [{name: "replicaset", rules: "+get", secretRef: {name: s}}]}}}
+- {case: a user of two words, field: "spec.auth.users[0].name", spec: {auth: {users: [{name: "a b", rules: "+get", secretRef: {name: s}}]}}}
+- {case: a password among the rules, field: "spec.auth.users[0].rules", spec: {auth: {users: [{name: "a", rules: "+get >secret", secretRef: {name: s}}]}}}
+- {case: a user without a password, field: "spec.auth.users[0].rules", spec: {auth: {users: [{name: "a", rules: "nopass", secretRef: {name: s}}]}}}
+- {case: a second line of rules, field: "spec.auth.users[0].rules", spec: {auth: {users: [{name: "a", rules: "+get\nuser b +@all", secretRef: {name: s}}]}}}
+- {case: a user without a Secret, field: "spec.auth.users[0].secretRef", spec: {auth: {users: [{name: "a", rules: "+get"}]}}}
+- {case: a user twice, field: "spec.auth.users[1]", spec: {auth: {users: [{name: "a", rules: "+get", secretRef: {name: s}}, {name: "a", rules: "+get", secretRef: {name: s}}]}}}
+- {case: a grace below zero, field: spec.auth.rotationGraceSeconds, spec: {auth: {rotationGraceSeconds: -1}}}
 - {case: a Secret without a name, field: spec.auth.secretRef.name, spec: {auth: {secretRef: {key: password}}}}
 - {case: an amount that is none, field: spec.resources.limits, spec: {resources: {limits: {memory: lots}}}}
 - {case: a node label that is none, field: spec.nodeSelector, spec: {nodeSelector: {"a b": c}}}

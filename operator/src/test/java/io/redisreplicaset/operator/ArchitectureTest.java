@@ -30,10 +30,11 @@ final class ArchitectureTest {
             Map.entry("failover", Set.of("api", "topology")),
             Map.entry("desired", Set.of("api")),
             Map.entry("resource", Set.of("api", "topology", "failover")),
+            Map.entry("profile", Set.of("api", "topology")),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api")),
-            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node")),
+            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -44,10 +45,20 @@ final class ArchitectureTest {
                             "resource",
                             "desired",
                             "telemetry",
+                            "profile",
                             "coordinator")),
             Map.entry(
                     "local",
-                    Set.of("api", "topology", "failover", "failure", "resource", "desired", "node", "coordinator")),
+                    Set.of(
+                            "api",
+                            "topology",
+                            "failover",
+                            "failure",
+                            "resource",
+                            "desired",
+                            "node",
+                            "profile",
+                            "coordinator")),
             Map.entry(
                     "app",
                     Set.of(
@@ -63,7 +74,7 @@ final class ArchitectureTest {
                             "reconcile",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired"};
+    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile"};
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

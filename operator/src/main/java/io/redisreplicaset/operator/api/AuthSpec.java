@@ -3,19 +3,78 @@ package io.redisreplicaset.operator.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `spec.auth`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuthSpec(
         @JsonPropertyDescription(
-                "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth.")
+                "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth."
+                        + " The reference cannot be changed; to change the password in the Secret rotates it.")
         @Nullable
-        SecretRef secretRef) {
+        SecretRef secretRef,
 
-    /// The Secret, and the key in it, that hold the password of every node and client.
+        @JsonPropertyDescription(
+                "How long a replaced password of an application still logs in, from when all nodes take the new"
+                        + " one. Default: 3600.")
+        @Min(0)
+        @Max(Bounds.MAX_ROTATION_GRACE_SECONDS)
+        @Nullable
+        Integer rotationGraceSeconds,
+
+        @JsonPropertyDescription("ACL users besides `default`. A change is applied without a restart.")
+        @Size(max = Bounds.USERS)
+        List<User> users) {
+
+    /// What a spec without `auth` means.
+    public static final AuthSpec UNSAID = new AuthSpec(null, null, List.of());
+
+    private static final int USUAL_GRACE_SECONDS = 3_600;
+
+    public AuthSpec {
+        users = Absent.orEmpty(users);
+    }
+
+    public Duration rotationGrace() {
+        return Duration.ofSeconds(rotationGraceSeconds == null ? USUAL_GRACE_SECONDS : rotationGraceSeconds);
+    }
+
+    /// One entry of `spec.auth.users`.
+    @ValidationRule(
+            value = "!(self.name in ['default', 'replicaset'])",
+            fieldPath = ".name",
+            message = "belongs to the operator")
+    public record User(
+            @JsonPropertyDescription("The name that the user logs in with.")
+            @Required
+            @Size(min = 1, max = Bounds.USER_NAME_CHARS)
+            @Pattern(User.NAME_REGEX)
+            String name,
+
+            @JsonPropertyDescription(
+                    "Keys, channels and commands as ACL SETUSER takes them, for example `~cart:* +@read`."
+                            + " No passwords.")
+            @Required
+            @Size(min = 1, max = Bounds.USER_RULES_CHARS)
+            @Pattern(User.RULES_REGEX)
+            String rules,
+
+            @JsonPropertyDescription("A Secret of the same namespace that holds the user's password.") @Required
+            SecretRef secretRef) {
+        static final String NAME_REGEX = "^[A-Za-z0-9][A-Za-z0-9_.@-]*$";
+        private static final String RULE = "([-+~%&(][!-~]*|allkeys|allchannels|allcommands)";
+        static final String RULES_REGEX = "^" + RULE + "( " + RULE + ")*$";
+    }
+
+    /// The Secret, and the key in it, that hold a password.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record SecretRef(
             @JsonPropertyDescription("Name of the Secret.") @Required @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)

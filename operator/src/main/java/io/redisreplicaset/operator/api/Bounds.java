@@ -23,6 +23,11 @@ public final class Bounds {
     public static final int OBJECT_NAME_CHARS = 253;
     public static final int SECRET_KEY_CHARS = 253;
 
+    public static final int USERS = 32;
+    public static final int USER_NAME_CHARS = 64;
+    public static final int USER_RULES_CHARS = 1_024;
+    public static final int MAX_ROTATION_GRACE_SECONDS = 2_592_000;
+
     public static final int CONFIG_ENTRIES = 64;
     public static final int CONFIG_KEY_CHARS = 64;
     public static final int CONFIG_VALUE_CHARS = 512;

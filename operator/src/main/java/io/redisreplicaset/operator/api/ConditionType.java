@@ -24,6 +24,10 @@ public enum ConditionType {
     @JsonProperty("QuorumMet")
     QUORUM_MET("QuorumMet"),
 
+    /// The nodes have the configuration, the users and the passwords that are wanted.
+    @JsonProperty("ConfigApplied")
+    CONFIG_APPLIED("ConfigApplied"),
+
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),

@@ -1,7 +1,9 @@
 package io.redisreplicaset.operator.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -73,7 +75,32 @@ public final class ConfigKeys {
     private static final Pattern KEY = Pattern.compile(KEY_REGEX);
     private static final Pattern CONTROL = Pattern.compile(CONTROL_REGEX);
 
+    /// What a member of a set reads only at its start. A test holds this against the node's own table.
+    private static final Set<String> READ_AT_START = Set.of(
+            "always-show-logo",
+            "appendonly",
+            "databases",
+            "enable-debug-command",
+            "io-threads",
+            "rdbchecksum",
+            "tcp-backlog",
+            "transport");
+
     private ConfigKeys() {}
+
+    /// The entries whose change needs another process.
+    public static Map<String, String> readAtStart(Map<String, String> config) {
+        Map<String, String> part = new TreeMap<>(config);
+        part.keySet().retainAll(READ_AT_START);
+        return part;
+    }
+
+    /// The entries that a running node is asked to take.
+    public static Map<String, String> live(Map<String, String> config) {
+        Map<String, String> part = new TreeMap<>(config);
+        part.keySet().removeAll(READ_AT_START);
+        return part;
+    }
 
     /// Whether the operator sets this directive itself.
     public static boolean isOwned(String key) {

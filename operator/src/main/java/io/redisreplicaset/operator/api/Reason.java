@@ -42,6 +42,15 @@ public enum Reason {
     SCALED_UP("ScaledUp", Severity.NORMAL, "Nodes are being added."),
     SCALED_DOWN("ScaledDown", Severity.NORMAL, "Nodes are being removed."),
     SPEC_REJECTED("SpecRejected", Severity.WARNING, "The spec is not valid; nothing was touched."),
+    CONFIG_APPLIED(
+            "ConfigApplied",
+            Severity.NORMAL,
+            "A change of the configuration or of a user was taken; the message says how."),
+    CONFIG_REJECTED("ConfigRejected", Severity.WARNING, "The node that tried a change refused it; no node has it."),
+    RESTART_REQUIRED(
+            "RestartRequired", Severity.NORMAL, "A change cannot be made on running nodes; they are replaced."),
+    SECRET_ROTATED("SecretRotated", Severity.NORMAL, "The nodes take a new password, or no longer take an old one."),
+    NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),
     STALE_MASTER_DEMOTED(

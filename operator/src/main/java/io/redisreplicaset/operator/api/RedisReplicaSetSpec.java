@@ -96,11 +96,12 @@ public record RedisReplicaSetSpec(
 
         @JsonPropertyDescription(
                 "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. Keys that the operator owns,"
-                        + " such as port, dir and requirepass, are refused by name.")
+                        + " such as port, dir and requirepass, are refused by name. A change is tried on one replica and"
+                        + " applied without a restart, save for the few keys that a node reads only at its start.")
         @Size(max = Bounds.CONFIG_ENTRIES)
         Map<String, @Size(max = Bounds.CONFIG_VALUE_CHARS) String> config,
 
-        @JsonPropertyDescription("The password. Cannot be changed once the set exists.") @Nullable
+        @JsonPropertyDescription("Passwords and users.") @Nullable
         AuthSpec auth,
 
         @JsonPropertyDescription("What each data node asks for and is held to.") @Nullable

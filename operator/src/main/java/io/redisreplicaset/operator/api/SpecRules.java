@@ -39,7 +39,7 @@ public final class SpecRules {
         rules.failover(spec.failover());
         rules.persistence(spec.persistence());
         rules.config(spec.config());
-        rules.auth(spec.auth());
+        rules.problems.addAll(AuthRules.problems(spec.auth()));
         rules.resources(spec.resources());
         rules.scheduling(spec);
         rules.podMetadata(spec);
@@ -129,18 +129,6 @@ public final class SpecRules {
                 problem(field, "one line that does not start with --", "'" + value.strip() + "'");
             }
         });
-    }
-
-    private void auth(@Nullable AuthSpec auth) {
-        AuthSpec.SecretRef secret = auth == null ? null : auth.secretRef();
-        if (secret == null) {
-            return;
-        }
-        if (secret.name() == null) {
-            problem("spec.auth.secretRef.name", "the name of a Secret", "nothing");
-        }
-        length("spec.auth.secretRef.name", secret.name(), Bounds.OBJECT_NAME_CHARS);
-        length("spec.auth.secretRef.key", secret.key(), Bounds.SECRET_KEY_CHARS);
     }
 
     private void resources(@Nullable ResourcesSpec resources) {

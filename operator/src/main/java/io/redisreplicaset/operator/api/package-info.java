@@ -36,6 +36,7 @@
 /// | `ManifestReader` | collects the problems of one file |
 /// | `SetName`, `LabelSyntax`, `QuantitySyntax` | what names, labels and amounts may look like |
 /// | `Absent`, `CelList` | a collection that was left out is an empty one; lists out of the API server's rules |
+/// | `AuthRules` | the rules of `spec.auth` |
 @NullMarked
 package io.redisreplicaset.operator.api;
 

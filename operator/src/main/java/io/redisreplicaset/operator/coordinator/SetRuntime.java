@@ -22,6 +22,11 @@ public interface SetRuntime {
     /// The password that the set's nodes let themselves be steered by; empty while it is not known.
     Optional<String> password();
 
+    /// Every password that a node may prove itself with: two during a rotation.
+    default List<String> passwords() {
+        return password().stream().toList();
+    }
+
     /// What is wanted, as far as it is known now.
     SetIntent intent();
 

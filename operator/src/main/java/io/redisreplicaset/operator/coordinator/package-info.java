@@ -33,6 +33,7 @@
 /// | `News`, `StatusNews` | something was learnt; whether that can change a decision |
 /// | `RepeatedEvents` | what holds for long is told once, and again after a while |
 /// | [SteadyClock] | time that never jumps |
+/// | [ProfileKeeper], [ProfileStore] | brings settings, users and passwords to the nodes; where they are kept |
 @NullMarked
 package io.redisreplicaset.operator.coordinator;
 

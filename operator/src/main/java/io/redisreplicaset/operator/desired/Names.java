@@ -61,6 +61,16 @@ public final class Names {
         return set + "-internal";
     }
 
+    /// The Secret from which a node that starts reads settings, users and passwords.
+    public static String profileSecret(String set) {
+        return set + "-profile";
+    }
+
+    /// The Secret that tells applications how to connect.
+    public static String connectionSecret(String set) {
+        return set + "-connection";
+    }
+
     public static String account(String set) {
         return set;
     }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.desired;
 
+import io.redisreplicaset.operator.api.ConfigKeys;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import java.util.ArrayList;
@@ -15,6 +16,11 @@ public final class NodeCommand {
 
     /// The file holds the password of the operator and the nodes.
     static final String SET_PASSWORD_DIRECTORY = "/etc/rrs-internal";
+
+    static final String PROFILE_DIRECTORY = "/etc/rrs-profile";
+
+    /// On a volume that outlives the container and not the pod, and is in no backup of the data.
+    private static final String PROFILE_COPY = "/tmp/profile";
 
     private static final String SNAPSHOT_RULES = "save";
 
@@ -36,6 +42,8 @@ public final class NodeCommand {
     ///
     /// @param masterPort for clients of the master; 0 for none
     /// @param passwordFile holds what the node lets itself be steered by
+    /// @param profileFile holds the settings, users and passwords that can change while the node runs
+    /// @param profileCopy where the node keeps what it was sent; empty where that file is never late
     /// @param keepsData the folder is still there when the node starts again elsewhere
     public record Place(
             int port,
@@ -44,6 +52,8 @@ public final class NodeCommand {
             int adminPort,
             String dataDirectory,
             String passwordFile,
+            String profileFile,
+            String profileCopy,
             boolean keepsData) {}
 
     public static List<String> arguments(RedisReplicaSet set, int ordinal) {
@@ -58,6 +68,8 @@ public final class NodeCommand {
                         NodePorts.ADMIN,
                         DATA_DIRECTORY,
                         SET_PASSWORD_DIRECTORY + "/" + NodeContainer.PASSWORD_PATH,
+                        PROFILE_DIRECTORY + "/" + NodeSecret.PROFILE_KEY,
+                        PROFILE_COPY,
                         keepsData));
     }
 
@@ -73,6 +85,10 @@ public final class NodeCommand {
         add(arguments, "replicaset-sentinel-port", String.valueOf(place.sentinelPort()));
         add(arguments, "replicaset-name", Names.node(set.getMetadata().getName(), ordinal));
         add(arguments, "replicaset-password-file", place.passwordFile());
+        add(arguments, "replicaset-profile-file", place.profileFile());
+        if (!place.profileCopy().isEmpty()) {
+            add(arguments, "replicaset-profile-copy", place.profileCopy());
+        }
         add(arguments, "replicaset-durability", spec.durability().directive());
         add(
                 arguments,
@@ -80,9 +96,10 @@ public final class NodeCommand {
                 String.valueOf(spec.failover().detectionTimeoutMillis()));
         add(arguments, "replicaset-isolation", spec.isolation().directive());
         add(arguments, "replicaset-isolation-timeout", String.valueOf(spec.isolationTimeoutMillis()));
-        TreeMap<String, String> directives = new TreeMap<>(spec.config());
-        directives.putIfAbsent(SNAPSHOT_RULES, place.keepsData() ? SNAPSHOTS_ON_A_VOLUME : NO_SNAPSHOTS);
-        directives.putIfAbsent(FULL_SYNC_DELAY, AT_ONCE);
+        // The rest of spec.config is in the profile, which goes before the command line.
+        TreeMap<String, String> directives = new TreeMap<>(ConfigKeys.readAtStart(spec.config()));
+        directives.put(SNAPSHOT_RULES, place.keepsData() ? SNAPSHOTS_ON_A_VOLUME : NO_SNAPSHOTS);
+        directives.put(FULL_SYNC_DELAY, AT_ONCE);
         directives.forEach((name, value) -> add(arguments, name, value));
         return List.copyOf(arguments);
     }

@@ -37,6 +37,7 @@ public final class NodeContainer {
     static final String TMP_VOLUME = "tmp";
     static final String PASSWORD_VOLUME = "password";
     static final String SET_PASSWORD_VOLUME = "internal";
+    static final String PROFILE_VOLUME = "profile";
 
     /// Readable to the group that the node runs as, and to nobody else.
     static final int PASSWORD_MODE = 0440;
@@ -67,7 +68,8 @@ public final class NodeContainer {
                         mount(DATA_VOLUME, NodeCommand.DATA_DIRECTORY, false),
                         mount(TMP_VOLUME, "/tmp", false),
                         mount(PASSWORD_VOLUME, PASSWORD_DIRECTORY, true),
-                        mount(SET_PASSWORD_VOLUME, NodeCommand.SET_PASSWORD_DIRECTORY, true))
+                        mount(SET_PASSWORD_VOLUME, NodeCommand.SET_PASSWORD_DIRECTORY, true),
+                        mount(PROFILE_VOLUME, NodeCommand.PROFILE_DIRECTORY, true))
                 .withStartupProbe(NodeProbes.startup())
                 .withReadinessProbe(NodeProbes.readiness())
                 .withLivenessProbe(NodeProbes.liveness())

@@ -72,7 +72,8 @@ public final class NodePods {
                         data(set, ordinal),
                         tmp(),
                         secret(NodeContainer.PASSWORD_VOLUME, NodeSecret.reference(set)),
-                        secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)));
+                        secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)),
+                        profile(name));
         return spec.affinity() != null
                 ? builder.withAffinity(spec.affinity()).build()
                 : builder.withTopologySpreadConstraints(overHosts(name)).build();
@@ -118,6 +119,16 @@ public final class NodePods {
                 .withName(NodeContainer.TMP_VOLUME)
                 .withNewEmptyDir()
                 .endEmptyDir()
+                .build();
+    }
+
+    private static Volume profile(String set) {
+        return new VolumeBuilder()
+                .withName(NodeContainer.PROFILE_VOLUME)
+                .withNewSecret()
+                .withSecretName(Names.profileSecret(set))
+                .withDefaultMode(NodeContainer.PASSWORD_MODE)
+                .endSecret()
                 .build();
     }
 

@@ -13,6 +13,8 @@ import java.util.random.RandomGenerator;
 /// The two passwords of a set: that of its clients, and that of those who steer its nodes, which are the operator and
 /// the nodes themselves. Whoever holds only the first can read and write data, and not decide who is master.
 public final class NodeSecret {
+    public static final String PROFILE_KEY = "profile";
+
     private static final String PASSWORD_KEY = "password";
 
     /// 40 of 62 letters and digits: 238 bits, and nothing that a shell or a URL would take for more than a letter.
@@ -46,6 +48,14 @@ public final class NodeSecret {
                 .build();
     }
 
+    /// The Secret that holds the text of the set's profile.
+    public static Secret ofProfile(RedisReplicaSet set, String text) {
+        return holding(
+                set,
+                new AuthSpec.SecretRef(Names.profileSecret(set.getMetadata().getName()), PROFILE_KEY),
+                text);
+    }
+
     /// A new password.
     ///
     /// @param random must be unpredictable
@@ -75,7 +85,7 @@ public final class NodeSecret {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    private static String base64(String text) {
+    static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.ConfigKeys;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ResourcesSpec;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// For the same reason a field that a later release adds enters the hash only where it is not at its default.
 public final class PodRevision {
     /// Raised, with a word in the release notes, when every pod has to be replaced for the sake of its template. 2: the
-    /// port for clients of the master.
-    static final int TEMPLATE = 2;
+    /// port for clients of the master. 3: the profile.
+    static final int TEMPLATE = 3;
 
     private static final int HEX_DIGITS = 10;
 
@@ -52,7 +53,7 @@ public final class PodRevision {
         fields.put("isolationTimeout", String.valueOf(spec.isolationTimeoutMillis()));
         fields.put("persistence", String.valueOf(spec.persistence().enabled()));
         fields.put("grace", String.valueOf(spec.terminationGracePeriodSeconds()));
-        spec.config().forEach((key, value) -> fields.put("config/" + key, value));
+        ConfigKeys.readAtStart(spec.config()).forEach((key, value) -> fields.put("config/" + key, value));
         AuthSpec.SecretRef secret = spec.passwordSecret();
         put(fields, "secret", secret == null ? null : secret.name() + "/" + secret.key());
         ResourcesSpec resources = spec.resources();

@@ -9,12 +9,12 @@
 /// | [NodeVolumes] | PersistentVolumeClaim `data-<set>-<n>`; [SetIdentity] says whose data is on it |
 /// | [NodeServices] | Services `<set>` (master), `<set>-ro` (replicas), `<set>-nodes` (by name), `<set>-sentinel` |
 /// | [MasterSlice] | EndpointSlice of the master's Service, which the operator writes itself |
-/// | [NodeSecret] | Secret `<set>-auth`, where the user named none |
+/// | [NodeSecret] | Secret `<set>-auth`, where the user named none; `<set>-internal`; `<set>-profile` |
+/// | [ConnectionSecret] | Secret `<set>-connection`, for applications |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
 ///
-/// The node gets its password in a file, mounted from the Secret and named by `RRS_NODE_PASSWORD_FILE`: no argument, no
-/// variable and no second Secret holds it.
+/// The node gets its passwords in files that are mounted from Secrets: no argument and no variable holds one.
 ///
 /// | around them | duty |
 /// |---|---|

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// <dir>/<set>/lock           held while a set runs; holds the number of the process
 /// <dir>/<set>/state.json     what the set remembers
 /// <dir>/<set>/password       what its nodes let themselves be steered by; readable to this user alone
+/// <dir>/<set>/profile        the settings that change while its nodes run
 /// <dir>/<set>/<node>/        the disk of a node
 /// <dir>/<set>/<node>.log     what it said
 /// ```
@@ -133,6 +134,10 @@ final class LocalFolder implements AutoCloseable {
     /// Whether no node has run here yet.
     boolean isNew() {
         return isNew;
+    }
+
+    Path profileFile() {
+        return folder.resolve("profile");
     }
 
     Path passwordFile() {

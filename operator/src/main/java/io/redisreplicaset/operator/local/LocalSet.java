@@ -6,6 +6,8 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.coordinator.ProfileKeeper;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.NodeCommand;
@@ -50,6 +52,8 @@ final class LocalSet implements SetRuntime {
     private final InstantSource clock;
     private final Consumer<Action.Emit> events;
     private final Fronts fronts;
+    private final ProfileFile profile;
+    private final ProfileKeeper profiles;
     private volatile Runnable news = () -> {};
     private final Map<String, NodeProcess> nodes = new ConcurrentHashMap<>();
     private final Map<String, Label> labels = new ConcurrentHashMap<>();
@@ -79,6 +83,13 @@ final class LocalSet implements SetRuntime {
         this.clock = clock;
         this.fronts = fronts;
         this.events = events;
+        this.profile = new ProfileFile(folder.profileFile(), () -> this.set.getSpec(), clock.instant());
+        this.profiles = new ProfileKeeper(this, profile, clock);
+    }
+
+    /// The earlier of that moment and the one at which the profile needs a look.
+    Instant nextLook(Instant latest) {
+        return profiles.nextLook(latest);
     }
 
     /// @param listener told when a process came, went, or changed its readiness, and when the spec changed
@@ -211,15 +222,12 @@ final class LocalSet implements SetRuntime {
 
     @Override
     public void report(ClusterView view, FailoverStep step) {
+        long generation = set.getMetadata().getGeneration();
+        SetCondition configured = profiles.tend(view, generation);
         State now = state.state();
-        replaceStatus(
-                now,
-                StatusReport.of(
-                        now.status(),
-                        view,
-                        step,
-                        set.getMetadata().getGeneration(),
-                        "redisreplicaset.io/set=" + setName()));
+        RedisReplicaSetStatus status =
+                StatusReport.of(now.status(), view, step, generation, "redisreplicaset.io/set=" + setName());
+        replaceStatus(now, status.toBuilder().condition(configured).build());
     }
 
     private void replaceStatus(State now, RedisReplicaSetStatus next) {
@@ -328,11 +336,11 @@ final class LocalSet implements SetRuntime {
                         options.adminPort(ordinal),
                         folder.disk(node).toString(),
                         folder.passwordFile().toString(),
+                        profile.written().toString(),
+                        "",
                         true)));
         words.addAll(List.of("--bind", HOST, "--admin-bind", HOST, "--exit-when-stdin-closes", "yes"));
-        if (!set.getSpec().config().containsKey("maxmemory")) {
-            words.addAll(List.of("--maxmemory", Long.toString(memoryOfNode())));
-        }
+        words.addAll(List.of("--maxmemory", Long.toString(memoryOfNode())));
         return new NodeProcess.Command(
                 node,
                 words,

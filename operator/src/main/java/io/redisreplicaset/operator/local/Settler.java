@@ -73,7 +73,7 @@ final class Settler {
                 local.reportPaused();
                 return clock.instant().plus(WHILE_PAUSED);
             }
-            Instant next = coordinator.settle();
+            Instant next = local.nextLook(coordinator.settle());
             lastFailure = "";
             return next;
         } catch (UncheckedIOException failed) {

@@ -20,6 +20,9 @@ public final class NodeConnection implements AutoCloseable {
     private final PushbackInputStream in;
     private final RespReader reader;
 
+    /// The login by the password that the node has proved.
+    private Optional<NodeLogin> proven = Optional.empty();
+
     private NodeConnection(Socket socket) throws IOException {
         this.socket = socket;
         this.in = new PushbackInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -35,6 +38,12 @@ public final class NodeConnection implements AutoCloseable {
     /// @throws IOException the node cannot be reached
     public static NodeConnection open(String host, int port, Optional<String> password, Duration timeout)
             throws IOException {
+        return open(host, port, password.stream().toList(), timeout);
+    }
+
+    /// The same where the node may prove any of several passwords, as during a rotation.
+    public static NodeConnection open(String host, int port, List<String> passwords, Duration timeout)
+            throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Socket socket = new Socket();
         try {
@@ -42,8 +51,8 @@ public final class NodeConnection implements AutoCloseable {
             InetSocketAddress address = new InetSocketAddress(host, port);
             socket.connect(address, millis(timeout));
             NodeConnection connection = new NodeConnection(socket);
-            if (password.isPresent()) {
-                connection.logIn(NodeLogin.at(address, password.get()), deadline, timeout);
+            if (!passwords.isEmpty()) {
+                connection.logIn(NodeLogin.at(address, passwords.getFirst()), passwords, deadline, timeout);
             }
             return connection;
         } catch (IOException failed) {
@@ -52,13 +61,23 @@ public final class NodeConnection implements AutoCloseable {
         }
     }
 
-    private void logIn(NodeLogin login, long deadline, Duration timeout) throws IOException {
+    /// The text in a form that the node can read, and nobody on the way. The connection must be logged in.
+    public String seal(String text) {
+        return proven.orElseThrow().seal(text);
+    }
+
+    private void logIn(NodeLogin login, List<String> passwords, long deadline, Duration timeout) throws IOException {
         send(login.hello());
         RespReply answer = read(left(deadline), timeout);
         if (answer instanceof RespReply.Failure(String error)) {
             throw new ProtocolException("no node of this set: it refuses the login with " + error);
         }
-        Optional<List<String>> proof = login.proof(answer instanceof RespReply.Text(String text) ? text : "");
+        String said = answer instanceof RespReply.Text(String text) ? text : "";
+        proven = passwords.stream()
+                .map(login::by)
+                .filter(each -> each.proof(said).isPresent())
+                .findFirst();
+        Optional<List<String>> proof = proven.flatMap(each -> each.proof(said));
         if (proof.isEmpty()) {
             throw new ProtocolException("it does not prove that it is a node of this set: it has another password, or "
                     + login.address() + " is a translated address");

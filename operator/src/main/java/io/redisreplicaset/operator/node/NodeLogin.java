@@ -1,14 +1,18 @@
 package io.redisreplicaset.operator.node;
 
+import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import javax.crypto.Cipher;
 import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /// One login at a node, without the password on the wire: a remembered address may have gone to a stranger's pod. The
@@ -23,6 +27,8 @@ record NodeLogin(String password, String address, String nonce) {
     private static final String PROOF = "PROOF-1";
     private static final String ALGORITHM = "HmacSHA256";
     private static final int NONCE_BYTES = 16;
+    private static final int SEAL_NONCE_BYTES = 12;
+    private static final int SEAL_TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     static NodeLogin at(InetSocketAddress node, String password) {
@@ -67,10 +73,38 @@ record NodeLogin(String password, String address, String nonce) {
     /// @param side whose proof it is: `node` or `caller`
     String sign(String side, String nodeNonce) {
         String signed = String.join(" ", "replicaset-login-1", side, address, nonce, nodeNonce);
+        return HexFormat.of().formatHex(mac(signed));
+    }
+
+    /// The same login by another password.
+    NodeLogin by(String other) {
+        return new NodeLogin(other, address, nonce);
+    }
+
+    /// The text in a form that only those can read who know the password.
+    String seal(String text) {
+        byte[] once = new byte[SEAL_NONCE_BYTES];
+        RANDOM.nextBytes(once);
+        try {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(
+                    Cipher.ENCRYPT_MODE,
+                    new SecretKeySpec(mac("replicaset-seal-1"), "AES"),
+                    new GCMParameterSpec(SEAL_TAG_BITS, once));
+            ByteArrayOutputStream sealed = new ByteArrayOutputStream();
+            sealed.writeBytes(once);
+            sealed.writeBytes(cipher.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+            return Base64.getEncoder().encodeToString(sealed.toByteArray());
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("every Java has AES-GCM", missing);
+        }
+    }
+
+    private byte[] mac(String signed) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(password.getBytes(StandardCharsets.UTF_8), ALGORITHM));
-            return HexFormat.of().formatHex(mac.doFinal(signed.getBytes(StandardCharsets.UTF_8)));
+            return mac.doFinal(signed.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("every Java has " + ALGORITHM, missing);
         }

@@ -5,6 +5,8 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.coordinator.ProfileKeeper;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.desired.Labels;
@@ -23,6 +25,7 @@ import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +41,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetReference reference;
     private final Cluster cluster;
     private final SetStore store;
-    private final SetPassword password;
+    private final SetSecrets secrets;
+    private final ProfileKeeper profiles;
     private final Commands commands;
 
     /// As it was accepted last, with the annotations of then.
@@ -47,11 +51,12 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// As the API server had it at the last read or write. Only the thread that settles changes it.
     private volatile RedisReplicaSet stored;
 
-    KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetPassword password, Commands commands) {
+    KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetSecrets secrets, Commands commands) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
-        this.password = password;
+        this.secrets = secrets;
+        this.profiles = new ProfileKeeper(this, secrets, cluster.steadyClock());
         this.commands = commands;
         this.wanted = set;
         this.stored = set;
@@ -78,7 +83,17 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     @Override
     public Optional<String> password() {
-        return password.known();
+        return passwords().stream().findFirst();
+    }
+
+    @Override
+    public List<String> passwords() {
+        return secrets.setPasswords();
+    }
+
+    /// The earlier of that moment and the one at which the Secrets or the profile need a look.
+    Instant nextLook(Instant latest) {
+        return profiles.nextLook(secrets.nextLook(latest));
     }
 
     @Override
@@ -186,6 +201,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public void report(ClusterView view, FailoverStep step) {
         RedisReplicaSet judged = wanted;
+        SetCondition configured = profiles.tend(view, judged.getMetadata().getGeneration());
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
@@ -194,6 +210,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                             judged.getMetadata().getGeneration(),
                             Labels.selectorText(reference.name()))
                     .toBuilder()
+                    .condition(configured)
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             if (status.equals(stored.getStatus())) {

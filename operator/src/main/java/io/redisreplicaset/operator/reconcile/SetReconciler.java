@@ -147,14 +147,14 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             return SHORTEST_WAIT;
         }
         here.children().apply(set);
-        watched.password()
+        watched.secrets()
                 .refresh(set)
-                .ifPresent(lacking -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, lacking));
+                .forEach(lacking -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, lacking));
         here.cluster().claims().tend(set);
         here.care().tend(set, watched.runtime().image(), watched.troubles());
         watched.commands().see(set, steadyClock.instant());
         String image = watched.runtime().image();
-        Instant next = watched.coordinator().settle();
+        Instant next = watched.runtime().nextLook(watched.coordinator().settle());
         Instant now = steadyClock.instant();
         watched.commands().settle(set, watched.runtime().stored().getStatus(), now);
         Duration wait = Duration.between(now, next);

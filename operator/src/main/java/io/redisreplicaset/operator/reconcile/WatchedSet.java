@@ -14,7 +14,7 @@ final class WatchedSet implements AutoCloseable {
     private final Cluster cluster;
     private final Runnable wake;
     private final SetReference reference;
-    private final SetPassword password;
+    private final SetSecrets secrets;
     private final Commands commands;
     private final KubernetesSetRuntime runtime;
     private final Map<String, String> troubles = new HashMap<>();
@@ -25,17 +25,17 @@ final class WatchedSet implements AutoCloseable {
         this.cluster = cluster;
         this.wake = wake;
         this.reference = SetReference.of(set);
-        this.password = new SetPassword(cluster.client(), cluster.steadyClock(), cluster.metrics());
+        this.secrets = new SetSecrets(set, cluster.client(), cluster.steadyClock(), cluster.metrics());
         this.commands = new Commands(cluster.client(), cluster.events(), cluster.metrics());
-        this.runtime = new KubernetesSetRuntime(set, cluster, password, commands);
+        this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands);
     }
 
     SetReference reference() {
         return reference;
     }
 
-    SetPassword password() {
-        return password;
+    SetSecrets secrets() {
+        return secrets;
     }
 
     Commands commands() {

@@ -24,7 +24,7 @@
 /// | `SetStore`, `SetFigure` | the set's own object; its status in numbers |
 /// | `AttemptEnd` | whether an attempt ended between two records, and how |
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |
-/// | `SetPassword` | the Secret with the passwords |
+/// | `SetSecrets` | the Secrets: passwords, the profile, and how applications connect |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |

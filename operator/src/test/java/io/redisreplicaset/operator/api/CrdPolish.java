@@ -23,7 +23,7 @@ final class CrdPolish {
 
     /// Lists whose elements have an identity, so that two writers do not overwrite one another's elements.
     private static final Map<String, String> LIST_KEYS =
-            Map.of("conditions", "type", "nodes", "name", "members", "nodeId");
+            Map.of("conditions", "type", "nodes", "name", "members", "nodeId", "users", "name");
 
     private static final int BORROWED_ITEMS = 64;
     private static final int BORROWED_ENTRIES = 64;

@@ -150,7 +150,13 @@ final class FakeKubelet implements AutoCloseable {
             command.set(command.indexOf("--dir") + 1, disk.toString());
             command.set(
                     command.indexOf("--replicaset-password-file") + 1,
-                    secret("internal").toString());
+                    secret("internal", "password").toString());
+            command.set(
+                    command.indexOf("--replicaset-profile-file") + 1,
+                    secret("profile", "profile").toString());
+            command.set(
+                    command.indexOf("--replicaset-profile-copy") + 1,
+                    disk.resolve("copy").toString());
             command.addAll(List.of("--bind", address, "--admin-bind", address));
             // No Sentinel port: Debian's redis-sentinel may hold 26379 on every address of this machine.
             command.addAll(List.of("--replicaset-sentinel-port", "0"));
@@ -159,12 +165,17 @@ final class FakeKubelet implements AutoCloseable {
                     .redirectOutput(
                             ProcessBuilder.Redirect.appendTo(disk.resolve("log").toFile()));
             builder.environment()
-                    .put("RRS_NODE_PASSWORD_FILE", secret("password").toString());
+                    .put(
+                            "RRS_NODE_PASSWORD_FILE",
+                            secret("password", "password").toString());
             return builder.start();
         }
 
-        /// The volume of that name, as a file.
-        private Path secret(String volume) throws IOException {
+        /// The volume of that name, as a file. It is never renewed: a kubelet does that up to a minute late.
+        private Path secret(String volume, String key) throws IOException {
+            if (Files.exists(disk.resolve(volume))) {
+                return disk.resolve(volume);
+            }
             String name = pod.getSpec().getVolumes().stream()
                     .filter(each -> each.getName().equals(volume))
                     .findFirst()
@@ -175,7 +186,7 @@ final class FakeKubelet implements AutoCloseable {
                     client.secrets().inNamespace(namespace).withName(name).require();
             return Files.write(
                     disk.resolve(volume),
-                    Base64.getDecoder().decode(secret.getData().get("password")));
+                    Base64.getDecoder().decode(secret.getData().get(key)));
         }
 
         /// Tells what has changed.

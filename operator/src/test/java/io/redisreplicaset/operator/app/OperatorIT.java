@@ -20,6 +20,7 @@ import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.topology.Action;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -99,6 +100,7 @@ final class OperatorIT {
                         .extracting(condition -> condition.type())
                         .containsExactlyInAnyOrder(
                                 ConditionType.ACCEPTED,
+                                ConditionType.CONFIG_APPLIED,
                                 ConditionType.READY,
                                 ConditionType.MASTER_AVAILABLE,
                                 ConditionType.REPLICATION_HEALTHY,

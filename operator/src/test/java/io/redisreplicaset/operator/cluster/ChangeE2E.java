@@ -103,11 +103,10 @@ final class ChangeE2E {
     @Test
     void configured_anew_by_a_rolling_update() throws IOException, InterruptedException {
         List<String> pods = set.podUids();
-        AtomicInteger megabytes = new AtomicInteger(3);
+        AtomicInteger backlog = new AtomicInteger(511);
 
         new Rounds(CLUSTER, set)
-                .strike(_ ->
-                        set.patch("{\"config\": {\"repl-backlog-size\": \"" + megabytes.incrementAndGet() + "mb\"}}"))
+                .strike(_ -> set.patch("{\"config\": {\"tcp-backlog\": \"" + backlog.incrementAndGet() + "\"}}"))
                 .report("rolling update", BAR);
 
         assertThat(set.podUids()).hasSize(3).doesNotContainAnyElementsOf(pods);
@@ -118,15 +117,15 @@ final class ChangeE2E {
     void a_configuration_that_a_node_refuses_stops_at_the_first_one_and_says_why()
             throws IOException, InterruptedException {
         String before = CLUSTER.kubectl("get", "rrs", "ledger", "--output", "jsonpath={.spec.config}");
-        set.patch("{\"config\": {\"maxmemory-policy\": \"keep-the-best\"}}");
+        set.patch("{\"config\": {\"transport\": \"pigeon\"}}");
 
         await().atMost(UserSet.PATIENCE)
                 .untilAsserted(() -> assertThat(set.events())
-                        .anySatisfy(event -> assertThat(event.getMessage()).contains("code 1", "maxmemory-policy")));
+                        .anySatisfy(event -> assertThat(event.getMessage()).contains("code 1", "transport")));
         assertThat(set.pods().stream().filter(pod -> Readiness.getInstance().isReady(pod)))
                 .hasSize(2);
 
-        set.patch("{\"config\": " + (before.isEmpty() ? "null" : "{\"maxmemory-policy\": null}") + "}");
+        set.patch("{\"config\": " + (before.isEmpty() ? "null" : "{\"transport\": null}") + "}");
         set.awaitRunning(3);
     }
 

@@ -13,7 +13,11 @@ import io.redisreplicaset.datanode.config.SettingsBuilder;
 import io.redisreplicaset.operator.api.ConfigKeys;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.profile.Profile;
+import io.redisreplicaset.operator.profile.ProfileText;
+import io.redisreplicaset.operator.profile.ProfileWish;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +36,7 @@ final class NodeCommandTest {
         return SampleObjectsTest.samples()
                 .map(sample -> dynamicTest(sample.getFileName().toString(), () -> {
                     RedisReplicaSet set = SampleObjectsTest.read(sample);
-                    Settings settings = read(NodeCommand.arguments(set, 1));
+                    Settings settings = started(set);
 
                     assertThat(settings.get(Directives.REPLICASET_NAME))
                             .isEqualTo(set.getMetadata().getName() + "-1");
@@ -45,17 +49,16 @@ final class NodeCommandTest {
     }
 
     @Test
-    void a_value_of_several_words_reaches_the_node_as_one_argument() throws ConfigException {
-        List<String> arguments = NodeCommand.arguments(SpecYaml.set("cache", """
+    void a_value_of_several_words_reaches_the_node_whole() throws ConfigException {
+        Settings settings = started(SpecYaml.set("cache", """
                         failover: {isolation: KeepWriting, isolationTimeoutMillis: 300}
                         config:
                           save: 900 1 300 10
-                          client-output-buffer-limit: replica 256mb 64mb 60
+                          client-output-buffer-limit: replica 128mb 64mb 60
                           repl-backlog-size: 64mb
-                        """), 0);
+                        """));
 
-        assertThat(arguments).containsSequence("--client-output-buffer-limit", "replica 256mb 64mb 60");
-        Settings settings = read(arguments);
+        assertThat(settings.render(Directives.OUTPUT_LIMITS)).contains("slave 134217728 67108864 60");
         assertThat(settings.get(Directives.SAVE)).hasSize(2);
         assertThat(settings.get(Directives.REPLICASET_ISOLATION)).isEqualTo("keep-writing");
         assertThat(settings.get(Directives.REPLICASET_ISOLATION_MILLIS)).isEqualTo(300L);
@@ -70,8 +73,7 @@ final class NodeCommandTest {
     @Test
     void a_replica_is_not_kept_waiting_for_its_copy_unless_the_user_says_so() throws ConfigException {
         Settings unsaid = read(NodeCommand.arguments(SpecYaml.set("cache", "{}"), 0));
-        Settings said =
-                read(NodeCommand.arguments(SpecYaml.set("cache", "config: {repl-diskless-sync-delay: \"3\"}"), 0));
+        Settings said = started(SpecYaml.set("cache", "config: {repl-diskless-sync-delay: \"3\"}"));
 
         assertThat(unsaid.get(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS)).isZero();
         assertThat(said.get(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS)).isEqualTo(3L);
@@ -98,6 +100,22 @@ final class NodeCommandTest {
                     .as("%s, a name of %s", entry.getKey(), entry.getValue().name())
                     .isEqualTo(ConfigKeys.isOwned(entry.getValue().name()));
         }
+    }
+
+    @Test
+    void a_restart_is_asked_for_exactly_where_a_member_refuses_a_change() {
+        Directives.all().forEach((name, directive) -> {
+            boolean isFixed = directive.change() != Directive.Change.LIVE || directive.equals(Directives.APPEND_ONLY);
+            assertThat(ConfigKeys.readAtStart(Map.of(name, "")).containsKey(name))
+                    .as(name)
+                    .isEqualTo(isFixed && !ConfigKeys.isOwned(name));
+        });
+    }
+
+    /// What the second node makes of its command line and its profile.
+    private static Settings started(RedisReplicaSet set) throws ConfigException {
+        String text = ProfileText.of(Profile.first(ProfileWish.ofConfig(set.getSpec()), Instant.EPOCH));
+        return io.redisreplicaset.datanode.config.Profile.parse(text).over(read(NodeCommand.arguments(set, 1)));
     }
 
     /// As the node splits its command line: a word with two dashes begins a directive.

@@ -65,7 +65,7 @@ final class NodePodsTest {
             replicas: 3
             durability: Quorum
             failover: {detectionTimeoutMillis: 700, isolationTimeoutMillis: 500}
-            config: {timeout: "10", maxmemory: 1gb}
+            config: {timeout: "10", databases: "4"}
             """).getArgs())
                 .containsExactly(
                         "--port",
@@ -84,6 +84,10 @@ final class NodePodsTest {
                         "cache-0",
                         "--replicaset-password-file",
                         "/etc/rrs-internal/password",
+                        "--replicaset-profile-file",
+                        "/etc/rrs-profile/profile",
+                        "--replicaset-profile-copy",
+                        "/tmp/profile",
                         "--replicaset-durability",
                         "quorum",
                         "--replicaset-detection-timeout",
@@ -92,24 +96,19 @@ final class NodePodsTest {
                         "close-writes",
                         "--replicaset-isolation-timeout",
                         "500",
-                        "--maxmemory",
-                        "1gb",
+                        "--databases",
+                        "4",
                         "--repl-diskless-sync-delay",
                         "0",
                         "--save",
-                        "",
-                        "--timeout",
-                        "10");
+                        "");
     }
 
     @Test
-    void snapshots_are_taken_where_they_outlive_the_pod_unless_the_user_says_otherwise() {
+    void snapshots_are_taken_where_they_outlive_the_pod() {
         assertThat(container("persistence: {enabled: true, size: 1Gi}").getArgs())
                 .containsSequence("--save", "3600 1 300 100 60 10000");
         assertThat(container("{}").getArgs()).containsSequence("--save", "");
-        assertThat(container("config: {save: 60 1}").getArgs())
-                .containsSequence("--save", "60 1")
-                .containsOnlyOnce("--save");
     }
 
     @Test

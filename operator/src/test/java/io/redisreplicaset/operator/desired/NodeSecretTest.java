@@ -76,4 +76,18 @@ final class NodeSecretTest {
         String encoded = Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
         return new SecretBuilder().withData(Map.of("k", encoded)).build();
     }
+
+    @Test
+    void the_connection_secret_has_a_uri_whatever_the_password_is() {
+        RedisReplicaSet set = SpecYaml.set("cache", "{}");
+        set.getMetadata().setNamespace("shop");
+
+        Secret secret = ConnectionSecret.of(set, "a@b/ä 1");
+
+        assertThat(secret.getData())
+                .containsOnlyKeys("type", "provider", "host", "port", "username", "password", "uri", "sentinels");
+        assertThat(NodeSecret.password(secret, "uri"))
+                .contains("redis://default:a%40b%2F%C3%A4%201@cache.shop.svc:6379");
+        assertThat(NodeSecret.password(secret, "sentinels")).contains("cache-sentinel.shop.svc:26379");
+    }
 }

@@ -67,12 +67,12 @@ final class PodDifferenceTest {
 
     @Test
     void another_revision_needs_another_pod() {
-        Pod wanted = pod("config: {maxmemory: 1gb}");
+        Pod wanted = pod("config: {transport: nio}");
 
         assertThat(PodDifference.between(wanted, pod("{}")))
                 .isEqualTo(new PodDifference.Replace(
                         PodRevision.of(SpecYaml.spec("{}"), "image"),
-                        PodRevision.of(SpecYaml.spec("config: {maxmemory: 1gb}"), "image")));
+                        PodRevision.of(SpecYaml.spec("config: {transport: nio}"), "image")));
     }
 
     @Test

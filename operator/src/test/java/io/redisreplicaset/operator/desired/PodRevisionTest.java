@@ -40,7 +40,7 @@ final class PodRevisionTest {
                         "failover: {detectionTimeoutMillis: 700}",
                         "failover: {isolation: KeepWriting}",
                         "failover: {isolationTimeoutMillis: 500}",
-                        "config: {maxmemory: 1gb}",
+                        "config: {transport: nio}",
                         "auth: {secretRef: {name: mine}}",
                         "resources: {limits: {memory: 1Gi}}",
                         "resources: {requests: {memory: 1Gi}}",
@@ -72,7 +72,7 @@ final class PodRevisionTest {
                         "paused: true", "{}",
                         "resources: {limits: {memory: 1Gi}}", "resources: {limits: {memory: 1024Mi}}",
                         "persistence: {enabled: true, size: 1Gi}", "persistence: {enabled: true, size: 2Gi}",
-                        "config: {a: x, b: y}", "config: {b: y, a: x}")
+                        "config: {databases: x, transport: z, hz: a}", "config: {transport: z, databases: x}")
                 .entrySet()
                 .stream()
                 .map(pair -> dynamicTest(
@@ -92,7 +92,7 @@ final class PodRevisionTest {
 
     @Test
     void no_value_passes_for_two() {
-        assertThat(PodRevision.of(SpecYaml.spec("config: {a: \"1 config/b 1 2\"}"), "image"))
-                .isNotEqualTo(PodRevision.of(SpecYaml.spec("config: {a: \"1\", b: \"2\"}"), "image"));
+        assertThat(PodRevision.of(SpecYaml.spec("config: {databases: \"1 config/transport 1 2\"}"), "image"))
+                .isNotEqualTo(PodRevision.of(SpecYaml.spec("config: {databases: \"1\", transport: \"2\"}"), "image"));
     }
 }

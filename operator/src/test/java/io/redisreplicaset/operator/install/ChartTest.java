@@ -107,7 +107,7 @@ final class ChartTest {
                 for (JsonNode rule : role.path("rules")) {
                     assertThat(rule.toString()).doesNotContain("*", "pods/exec", "escalate", "impersonate");
                     if (texts(rule.path("resources")).contains("secrets")) {
-                        assertThat(texts(rule.path("verbs"))).containsExactly("create", "get");
+                        assertThat(texts(rule.path("verbs"))).containsExactly("create", "get", "update");
                     }
                     if (texts(rule.path("resources")).contains("redisreplicasets")
                             && role.at("/metadata/name").asText().equals(NAME)) {

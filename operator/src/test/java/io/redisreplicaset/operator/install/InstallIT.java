@@ -79,6 +79,7 @@ final class InstallIT {
                         "patch /pods market",
                         "patch /persistentvolumeclaims market",
                         "get /secrets market",
+                        "update /secrets market",
                         "patch policy/poddisruptionbudgets market",
                         "create events.k8s.io/events market",
                         "create coordination.k8s.io/leases redisreplicaset-system",

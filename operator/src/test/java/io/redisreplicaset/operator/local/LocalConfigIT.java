@@ -1,7 +1,9 @@
 package io.redisreplicaset.operator.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.redisreplicaset.operator.node.NodeTalk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +39,7 @@ final class LocalConfigIT {
     void one_node_of_a_new_set_finds_out_and_is_quoted() throws IOException {
         RunningSet set = start(RunningSet.spec(3, REFUSED));
 
-        awaitQuoted(set, "cache-0 ended with code 1: ");
+        awaitQuoted(set, "cache-0 ended with code 1: ", "appendfsync");
         assertThat(set.status().replicas()).isEqualTo(1);
         assertThat(set.dataFolder().resolve("cache-1.log")).doesNotExist();
 
@@ -53,9 +55,17 @@ final class LocalConfigIT {
         long ofTried = set.pidOf(tried);
 
         set.save(RunningSet.spec(3, REFUSED));
+        set.awaitPrinted(tried + " refuses spec.config[appendfsync]");
+        set.save(RunningSet.spec(3, TAKEN));
+        await().atMost(RunningSet.PATIENCE)
+                .until(() -> NodeTalk.ask(set.port(), "CONFIG", "GET", "repl-backlog-size")
+                        .endsWith(" 2097152"));
+        assertThat(set.nodePids()).containsExactlyInAnyOrderElementsOf(before);
+
+        set.save(RunningSet.spec(3, "config: {transport: pigeon}"));
         set.awaitPrinted("RollingUpdateHalted");
 
-        awaitQuoted(set, tried + " ended with code 1: ");
+        awaitQuoted(set, tried + " ended with code 1: ", "transport");
         assertThat(set.nodePids())
                 .containsAll(before.stream().filter(pid -> pid != ofTried).toList());
 
@@ -64,10 +74,10 @@ final class LocalConfigIT {
         set.awaitWhole(3);
     }
 
-    private static void awaitQuoted(RunningSet set, String beginning) {
+    private static void awaitQuoted(RunningSet set, String beginning, String key) {
         set.awaitThat("the words of the node", () -> {
             String reason = String.valueOf(set.status().phaseReason());
-            return reason.contains(beginning) && reason.contains("appendfsync");
+            return reason.contains(beginning) && reason.contains(key);
         });
     }
 }

@@ -82,8 +82,9 @@ final class LocalDurabilityIT {
         Writer writer = new Writer(set.port(), "roll");
         awaitWrites(writer);
 
-        set.save(RunningSet.spec(3, "durability: Quorum", "config: {repl-backlog-size: 2mb}"));
+        set.save(RunningSet.spec(3, "durability: Quorum", "config: {tcp-backlog: \"600\"}"));
 
+        set.awaitPrinted("spec.config[tcp-backlog]: read only at the start");
         set.awaitPrinted("RollingUpdateCompleted");
         set.awaitWhole(3);
         awaitWrites(writer);
@@ -92,8 +93,8 @@ final class LocalDurabilityIT {
         assertThat(set.status().revision()).isNotEqualTo(then.revision());
         assertThat(set.status().updatedReplicas()).isEqualTo(3);
         for (String node : List.of("cache-0", "cache-1", "cache-2")) {
-            assertThat(NodeTalk.ask(set.nodePort(node), "CONFIG", "GET", "repl-backlog-size"))
-                    .isEqualTo("repl-backlog-size 2097152");
+            assertThat(NodeTalk.ask(set.nodePort(node), "CONFIG", "GET", "tcp-backlog"))
+                    .isEqualTo("tcp-backlog 600");
         }
         assertThat(set.warnings()).isEmpty();
     }

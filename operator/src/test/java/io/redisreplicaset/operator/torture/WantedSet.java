@@ -100,7 +100,7 @@ record WantedSet(
                   topology: {type: %s}
                   persistence: {%s}
                   failover: {detectionTimeoutMillis: %d}
-                  config: {save: "2 1", shutdown-timeout: "2", slowlog-max-len: "%d"}
+                  config: {save: "2 1", shutdown-timeout: "2", tcp-backlog: "%d"}
                 """.formatted(
                         name,
                         String.join(", ", annotations),
@@ -109,6 +109,6 @@ record WantedSet(
                         isChain ? "Chain" : "Star",
                         hasVolumes || mode == Mode.FSYNC ? "enabled: true, size: 1Gi" : "enabled: false",
                         DETECTION_MILLIS,
-                        128 + change);
+                        511 + change);
     }
 }

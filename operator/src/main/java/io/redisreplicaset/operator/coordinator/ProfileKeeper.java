@@ -1,0 +1,209 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.profile.Profile;
+import io.redisreplicaset.operator.profile.ProfileNode;
+import io.redisreplicaset.operator.profile.ProfilePlanner;
+import io.redisreplicaset.operator.profile.ProfileStep;
+import io.redisreplicaset.operator.profile.ProfileStep.Rest;
+import io.redisreplicaset.operator.profile.ProfileText;
+import io.redisreplicaset.operator.profile.Proposal;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.ObservedNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// Carries out what [ProfilePlanner] decides. It belongs to the thread that settles the set, and a failover must not
+/// wait for it: so it speaks only to nodes that answer, to none while nothing changes, and never for long.
+public final class ProfileKeeper {
+    private static final Duration LONGEST_TURN = Duration.ofMillis(200);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final String REFUSED = "BADPROFILE ";
+
+    private final SetRuntime runtime;
+    private final ProfileStore store;
+    private final InstantSource clock;
+    private final Map<String, Confirmed> confirmed = new HashMap<>();
+    private final Map<Proposal, String> refusals = new HashMap<>();
+
+    /// What went wrong with nodes, by name. They are left alone until [#retryAt].
+    private final Map<String, String> failures = new TreeMap<>();
+
+    private Instant retryAt = Instant.MIN;
+    private String lastTold = "";
+    private Rest rest = new Rest(Rest.PENDING, "The nodes were not asked yet", Optional.empty());
+
+    private record Confirmed(String runId, long serial) {}
+
+    public ProfileKeeper(SetRuntime runtime, ProfileStore store, InstantSource clock) {
+        this.runtime = runtime;
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /// Does what can be done now; a store that fails is told of and tried again.
+    ///
+    /// @return the condition `ConfigApplied`
+    public SetCondition tend(ClusterView view, long generation) {
+        if (view.record().attempt().isEmpty()) {
+            try {
+                rest = turn(view);
+            } catch (RuntimeException failed) {
+                rest = new Rest(
+                        Reason.RECONCILE_FAILED.word(),
+                        PlainReason.of(failed),
+                        Optional.of(clock.instant().plus(RETRY)));
+            }
+            tellOnce();
+        }
+        return rest.condition(view.now(), generation);
+    }
+
+    /// The earlier of that moment and the one at which there is more to do here.
+    public Instant nextLook(Instant latest) {
+        return rest.until().filter(latest::isAfter).orElse(latest);
+    }
+
+    private void tellOnce() {
+        for (Reason reason : List.of(Reason.CONFIG_REJECTED, Reason.RESTART_REQUIRED, Reason.RECONCILE_FAILED)) {
+            if (reason.word().equals(rest.reason()) && !rest.message().equals(lastTold)) {
+                runtime.tell(Action.emit(reason, rest.message()));
+            }
+        }
+        if (!rest.reason().equals(Rest.PENDING)) {
+            lastTold = rest.message();
+        }
+    }
+
+    private Rest turn(ClusterView view) {
+        if (!clock.instant().isBefore(retryAt)) {
+            failures.clear();
+        }
+        askNewProcesses(view);
+        Instant end = clock.instant().plus(LONGEST_TURN);
+        do {
+            List<ProfileNode> nodes = view.observed().nodes().stream()
+                    .map(node -> describe(view, node))
+                    .toList();
+            ProfilePlanner planner = new ProfilePlanner(
+                    store.stored(), store.wish(), nodes, refusals, store.isPublished(), clock.instant());
+            switch (planner.next()) {
+                case ProfileStep.Store step -> store(step);
+                case ProfileStep.Try step -> tryOut(view, step);
+                case ProfileStep.Send(String node) -> note(view, node, call(view, node, "KEEP", store.stored()));
+                case ProfileStep.Publish() -> store.publish();
+                case Rest reached -> {
+                    return withFailures(reached);
+                }
+            }
+        } while (clock.instant().isBefore(end));
+        return new Rest(Rest.PENDING, "A change is on its way to the nodes", Optional.of(end));
+    }
+
+    private Rest withFailures(Rest reached) {
+        if (failures.isEmpty()) {
+            return reached;
+        }
+        String why = reached.reason().equals(Rest.PENDING) ? "; " + String.join("; ", failures.values()) : "";
+        return new Rest(reached.reason(), reached.message() + why, Optional.of(retryAt));
+    }
+
+    private void askNewProcesses(ClusterView view) {
+        confirmed.keySet().removeIf(name -> view.observed().node(name).isEmpty());
+        for (ObservedNode node : view.observed().nodes()) {
+            Confirmed last = confirmed.get(node.name());
+            boolean isNew = view.fresh(node)
+                    .filter(status -> last == null || !last.runId().equals(status.runId()))
+                    .isPresent();
+            if (isNew && !failures.containsKey(node.name())) {
+                // Another release, or more memory, may take what was refused.
+                refusals.clear();
+                note(view, node.name(), call(view, node.name(), _ -> List.of("REPLICASET", "PROFILE")));
+            }
+        }
+    }
+
+    private ProfileNode describe(ClusterView view, ObservedNode node) {
+        Confirmed last = confirmed.get(node.name());
+        return new ProfileNode(
+                node.name(),
+                state(view, node),
+                view.record().isMaster(node.name()),
+                node.revision().equals(view.intent().revision()),
+                last == null ? 0 : last.serial());
+    }
+
+    private ProfileNode.State state(ClusterView view, ObservedNode node) {
+        if (view.fresh(node).isPresent()) {
+            return failures.containsKey(node.name()) ? ProfileNode.State.OUT_OF_REACH : ProfileNode.State.ANSWERS;
+        }
+        if (node.isReady()) {
+            return ProfileNode.State.OUT_OF_REACH;
+        }
+        return node.refusesToRun() ? ProfileNode.State.REFUSES_TO_RUN : ProfileNode.State.DOWN;
+    }
+
+    private void store(ProfileStep.Store step) {
+        store.store(step.profile());
+        refusals.clear();
+        step.event().ifPresent(runtime::tell);
+    }
+
+    private void tryOut(ClusterView view, ProfileStep.Try step) {
+        Proposal proposal = step.proposal();
+        RespReply reply = call(view, step.node(), "TRY", proposal.profile());
+        if (reply instanceof RespReply.Failure(String error) && error.startsWith(REFUSED)) {
+            refusals.keySet().removeIf(earlier -> earlier.subject().equals(proposal.subject()));
+            refusals.put(
+                    proposal,
+                    step.node() + " refuses " + proposal.subject() + ": " + error.substring(REFUSED.length()));
+            return;
+        }
+        note(view, step.node(), reply);
+        if (reply instanceof RespReply.Whole) {
+            store(step.taken());
+        }
+    }
+
+    private void note(ClusterView view, String node, RespReply reply) {
+        if (reply instanceof RespReply.Whole(long serial)) {
+            NodeStatus status = view.observed().node(node).flatMap(view::fresh).orElseThrow();
+            confirmed.put(node, new Confirmed(status.runId(), serial));
+        } else {
+            confirmed.remove(node);
+            failures.put(node, node + ": " + (reply instanceof RespReply.Failure(String error) ? error : reply));
+            retryAt = clock.instant().plus(RETRY);
+        }
+    }
+
+    private RespReply call(ClusterView view, String node, String verb, Profile profile) {
+        return call(view, node, open -> List.of("REPLICASET", "PROFILE", verb, open.seal(ProfileText.of(profile))));
+    }
+
+    private RespReply call(ClusterView view, String node, Function<NodeConnection, List<String>> command) {
+        Address address =
+                view.observed().node(node).flatMap(ObservedNode::address).orElseThrow();
+        try (NodeConnection open =
+                NodeConnection.open(address.host(), address.port(), runtime.passwords(), Deadlines.COMMAND)) {
+            return open.call(Deadlines.COMMAND, command.apply(open));
+        } catch (IOException unreachable) {
+            return new RespReply.Failure(PlainReason.of(unreachable));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.redisreplicaset.operator.local;
+
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.coordinator.ProfileStore;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.profile.Profile;
+import io.redisreplicaset.operator.profile.ProfileText;
+import io.redisreplicaset.operator.profile.ProfileWish;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/// The profile of a local set, in a file that its nodes read when they start. There are no Secrets here, so it holds
+/// settings alone. Any thread may call.
+final class ProfileFile implements ProfileStore {
+    private final Path file;
+    private final Supplier<RedisReplicaSetSpec> spec;
+    private Profile stored;
+    private boolean isWritten;
+
+    /// No node outlives a run, so each run begins with what the spec says.
+    ProfileFile(Path file, Supplier<RedisReplicaSetSpec> spec, Instant now) {
+        this.file = file;
+        this.spec = spec;
+        this.stored = Profile.first(ProfileWish.ofConfig(spec.get()), now);
+    }
+
+    /// The file, for a node that is about to start.
+    synchronized Path written() {
+        if (!isWritten) {
+            store(stored);
+        }
+        return file;
+    }
+
+    @Override
+    public ProfileWish wish() {
+        return ProfileWish.ofConfig(spec.get());
+    }
+
+    @Override
+    public synchronized Profile stored() {
+        return stored;
+    }
+
+    @Override
+    public synchronized void store(Profile next) {
+        try {
+            Path whole = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), ProfileText.of(next));
+            Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(file + " cannot be written: " + PlainReason.of(failed), failed);
+        }
+        stored = next;
+        isWritten = true;
+    }
+}

@@ -1,0 +1,142 @@
+package io.redisreplicaset.operator.profile;
+
+import io.redisreplicaset.operator.api.ConfigKeys;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.profile.ProfileStep.Rest;
+import io.redisreplicaset.operator.profile.ProfileStep.Store;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides the next step from the stored profile towards the wanted one.
+///
+/// @param refusals what nodes have said against proposals
+/// @param isPublished applications were told the wanted password
+public record ProfilePlanner(
+        Profile stored,
+        ProfileWish wish,
+        List<ProfileNode> nodes,
+        Map<Proposal, String> refusals,
+        boolean isPublished,
+        Instant now) {
+    private static final Comparator<ProfileNode> MASTER_LAST = Comparator.comparing(ProfileNode::isMaster)
+            .thenComparing(node -> !node.isUpToDate())
+            .thenComparing(ProfileNode::name, Comparator.reverseOrder());
+
+    public ProfileStep next() {
+        return overtake()
+                .or(this::send)
+                .or(() -> Rotation.begin(stored, wish))
+                .or(this::retire)
+                .or(this::rotateTheSet)
+                .or(this::noteRestart)
+                .or(this::propose)
+                .orElseGet(this::rest);
+    }
+
+    /// A node is ahead where the store came back from a backup. Where only this coordinator is behind, storing fails.
+    private Optional<ProfileStep> overtake() {
+        long latest = nodes.stream().mapToLong(ProfileNode::serial).max().orElse(0);
+        return latest > stored.serial() ? Optional.of(new Store(stored.after(latest))) : Optional.empty();
+    }
+
+    private Stream<ProfileNode> behind() {
+        return nodes.stream().filter(node -> node.serial() != stored.serial());
+    }
+
+    private Optional<ProfileStep> send() {
+        return behind().filter(ProfileNode::answers).min(MASTER_LAST).map(node -> new ProfileStep.Send(node.name()));
+    }
+
+    private Optional<? extends ProfileStep> retire() {
+        if (behind().anyMatch(ProfileNode::mayServe)) {
+            return Optional.empty();
+        }
+        return isPublished ? Rotation.retire(stored, wish.grace(), now) : Optional.of(new ProfileStep.Publish());
+    }
+
+    private Optional<Store> stepOfTheSet() {
+        return wish.setPassword().flatMap(wanted -> Rotation.ofTheSet(stored, wanted));
+    }
+
+    private Optional<Store> rotateTheSet() {
+        return stepOfTheSet().filter(_ -> nodes.stream().allMatch(ProfileNode::answers));
+    }
+
+    private Optional<String> keysForRestart() {
+        return Optional.of(ConfigKeys.readAtStart(wish.config()))
+                .filter(wanted -> !wanted.equals(stored.startConfig()))
+                .map(wanted -> Proposal.changedKeys(stored.startConfig(), wanted));
+    }
+
+    private Optional<Store> noteRestart() {
+        Profile next = stored.withConfig(stored.config(), ConfigKeys.readAtStart(wish.config()));
+        return keysForRestart()
+                .filter(_ -> nodes.stream().allMatch(node -> node.isUpToDate() && node.answers()))
+                .map(keys -> new Store(next, Reason.CONFIG_APPLIED, keys + ": all nodes were started anew"));
+    }
+
+    private Optional<ProfileStep> propose() {
+        return Proposal.all(stored, wish).stream()
+                .filter(proposal -> !refusals.containsKey(proposal))
+                .findFirst()
+                .flatMap(this::trial);
+    }
+
+    private Optional<ProfileStep> trial(Proposal proposal) {
+        List<ProfileNode> viable = nodes.stream()
+                .filter(node -> node.state() != ProfileNode.State.REFUSES_TO_RUN)
+                .toList();
+        if (viable.isEmpty()) {
+            // No node can be harmed, and the change may be what lets them start.
+            return Optional.of(new Store(proposal.profile()));
+        }
+        return viable.stream()
+                .filter(node -> node.answers() && (!node.isMaster() || viable.size() == 1))
+                .min(MASTER_LAST)
+                .map(node -> new ProfileStep.Try(node.name(), proposal));
+    }
+
+    private Rest rest() {
+        List<Proposal> open = Proposal.all(stored, wish);
+        String refused = listed(open.stream().map(refusals::get).filter(Objects::nonNull));
+        if (!refused.isEmpty()) {
+            return rest(Reason.CONFIG_REJECTED.word(), refused);
+        }
+        Optional<String> keys = keysForRestart();
+        if (keys.isPresent()) {
+            return rest(
+                    Reason.RESTART_REQUIRED.word(), keys.get() + ": read only at the start, so the nodes are replaced");
+        }
+        if (!open.isEmpty()) {
+            return rest(Rest.PENDING, open.getFirst().subject() + " waits for a replica to be tried on");
+        }
+        if (stepOfTheSet().isPresent()) {
+            return rest(Rest.PENDING, "The new password of the operator and the nodes waits until every node answers");
+        }
+        String late = listed(behind().filter(ProfileNode::mayServe).map(ProfileNode::name));
+        if (!late.isEmpty()) {
+            return rest(Rest.PENDING, "Not confirmed by " + late);
+        }
+        String lacking = listed(
+                wish.rules().keySet().stream().filter(user -> !wish.passwords().containsKey(user)));
+        return lacking.isEmpty()
+                ? rest(
+                        Reason.CONFIG_APPLIED.word(),
+                        "The nodes that serve have the wanted settings, users and passwords")
+                : rest("SecretMissing", "No password can be read for user " + lacking);
+    }
+
+    private Rest rest(String reason, String message) {
+        return new Rest(reason, message, Rotation.nextEndOfGrace(stored, wish.grace(), now));
+    }
+
+    private static String listed(Stream<String> parts) {
+        return parts.collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,201 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.coordinator.ProfileStore;
+import io.redisreplicaset.operator.desired.ConnectionSecret;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.profile.Account;
+import io.redisreplicaset.operator.profile.Profile;
+import io.redisreplicaset.operator.profile.ProfileText;
+import io.redisreplicaset.operator.profile.ProfileWish;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The Secrets of one set, read by name, since the operator may list and watch none. Those with passwords are the
+/// user's to change: the operator makes them where they lack, and writes only the profile and the connection Secret.
+///
+/// All but [#setPasswords] belongs to the thread that reconciles the set, and comes after a [#refresh].
+final class SetSecrets implements ProfileStore {
+    /// How old what was read may be.
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
+
+    private static final Duration REREAD_LACKING_AFTER = Duration.ofSeconds(5);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final KubernetesClient client;
+    private final InstantSource clock;
+    private final OperatorMetrics metrics;
+
+    private RedisReplicaSet set;
+    private ProfileWish wish;
+    private volatile @Nullable Profile profile;
+    private @Nullable Secret ofProfile;
+    private @Nullable Secret ofConnection;
+    private Instant rereadAt = Instant.MIN;
+
+    SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
+        this.set = set;
+        this.wish = ProfileWish.ofConfig(set.getSpec());
+        this.client = client;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    /// What the nodes let the operator steer them by, as far as it is known; never asks anybody.
+    List<String> setPasswords() {
+        Profile known = profile;
+        return known == null ? List.of() : known.setPasswords();
+    }
+
+    /// The earlier of that moment and the one at which the Secrets are read again.
+    Instant nextLook(Instant latest) {
+        return rereadAt.isAfter(clock.instant()) && rereadAt.isBefore(latest) ? rereadAt : latest;
+    }
+
+    /// Reads the Secrets if that is due, or if the spec or an annotation has changed.
+    ///
+    /// @return a sentence for each password that lacks
+    List<String> refresh(RedisReplicaSet latest) {
+        if (rereadAt.isAfter(clock.instant()) && !WorthReconciling.isChange(latest, set)) {
+            return List.of();
+        }
+        set = latest;
+        rereadAt = Instant.MIN;
+        // The profile first: passwords that were read before it could undo the rotation of another operator.
+        ofProfile = read(Names.profileSecret(set.getMetadata().getName()));
+        ofConnection = read(Names.connectionSecret(set.getMetadata().getName()));
+        Optional<Profile> found = Optional.ofNullable(ofProfile).flatMap(this::profileIn);
+        profile = found.orElse(profile);
+        List<String> lacking = new ArrayList<>();
+        wish = readWish(lacking);
+        if (found.isEmpty()) {
+            store(Objects.requireNonNullElseGet(profile, () -> Profile.first(wish, clock.instant())));
+        } else if (setPasswords().isEmpty() && wish.setPassword().isPresent()) {
+            // No node has run without that password, and none could be reached to rotate it.
+            store(Profile.first(wish, clock.instant()));
+        }
+        rereadAt = clock.instant().plus(lacking.isEmpty() ? REREAD_AFTER : REREAD_LACKING_AFTER);
+        return lacking;
+    }
+
+    private Optional<Profile> profileIn(Secret secret) {
+        requireOurs(secret);
+        return NodeSecret.password(secret, NodeSecret.PROFILE_KEY).flatMap(text -> ProfileText.read(text + "\n"));
+    }
+
+    private ProfileWish readWish(List<String> lacking) {
+        AuthSpec auth = Objects.requireNonNullElse(set.getSpec().auth(), AuthSpec.UNSAID);
+        // A generated Secret that was deleted comes back as it was: a mishap must not begin a rotation.
+        Optional<String> ofClients = auth.secretRef() == null ? orDrawn(published()) : Optional.empty();
+        Optional<String> ofNodes = orDrawn(setPasswords().stream().findFirst());
+        Map<String, String> passwords = new HashMap<>();
+        password(NodeSecret.reference(set), ofClients, lacking).ifPresent(text -> passwords.put(Account.DEFAULT, text));
+        for (AuthSpec.User user : auth.users()) {
+            password(user.secretRef(), Optional.empty(), lacking).ifPresent(text -> passwords.put(user.name(), text));
+        }
+        return ProfileWish.of(set.getSpec(), passwords, password(NodeSecret.internalReference(set), ofNodes, lacking));
+    }
+
+    private static Optional<String> orDrawn(Optional<String> known) {
+        return known.or(() -> Optional.of(NodeSecret.draw(RANDOM)));
+    }
+
+    private Optional<String> published() {
+        return Optional.ofNullable(ofConnection)
+                .filter(secret -> secret.hasOwnerReferenceFor(set))
+                .flatMap(secret -> NodeSecret.password(secret, "password"));
+    }
+
+    /// @param fresh what to make the Secret with where there is none; empty to make none
+    private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<String> lacking) {
+        Optional<String> password = Optional.ofNullable(read(reference.name()))
+                .or(() -> fresh.map(text -> write(NodeSecret.holding(set, reference, text), null)))
+                .flatMap(secret -> NodeSecret.password(secret, reference.key()));
+        if (password.isEmpty()) {
+            lacking.add("Secret " + reference.name() + " has no key " + reference.key()
+                    + ": the nodes wait for their password");
+        }
+        return password;
+    }
+
+    @Override
+    public ProfileWish wish() {
+        return wish;
+    }
+
+    @Override
+    public Profile stored() {
+        return Objects.requireNonNull(profile, "the Secrets are read first");
+    }
+
+    @Override
+    public void store(Profile next) {
+        ofProfile = write(NodeSecret.ofProfile(set, ProfileText.of(next)), ofProfile);
+        profile = next;
+    }
+
+    private Optional<Secret> wantedConnection() {
+        return Optional.ofNullable(wish.passwords().get(Account.DEFAULT)).map(text -> ConnectionSecret.of(set, text));
+    }
+
+    @Override
+    public boolean isPublished() {
+        Map<String, String> present = ofConnection == null ? Map.of() : ofConnection.getData();
+        return wantedConnection().stream().allMatch(wanted -> wanted.getData().equals(present));
+    }
+
+    @Override
+    public void publish() {
+        ofConnection = write(wantedConnection().orElseThrow(), ofConnection);
+    }
+
+    /// Fails where the Secret is no longer as it was read; the next pass reads all of them again.
+    private Secret write(Secret wanted, @Nullable Secret present) {
+        try {
+            Secret written;
+            if (present == null) {
+                written = client.resource(wanted).create();
+            } else {
+                requireOurs(present);
+                written = client.resource(new SecretBuilder(present)
+                                .withData(wanted.getData())
+                                .build())
+                        .update();
+            }
+            metrics.wrote("secret");
+            return written;
+        } catch (RuntimeException refused) {
+            rereadAt = Instant.MIN;
+            throw refused;
+        }
+    }
+
+    private void requireOurs(Secret secret) {
+        ChildObjects.refuseForeign(secret, set.getMetadata().getUid());
+    }
+
+    private @Nullable Secret read(String name) {
+        // The client throws at a name that no Secret can have, and a slip in one user's entry must not stop the pass.
+        return name.matches("[a-z0-9][a-z0-9.-]*")
+                ? client.secrets()
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withName(name)
+                        .get()
+                : null;
+    }
+}

@@ -1,0 +1,182 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.desired.NodePorts;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.NodeTalk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Settings, users and passwords of one set change, over a real API server and real nodes, and no pod is replaced.
+final class LiveChangeIT {
+    private static final String NAMESPACE = "live";
+    private static final String SHOP = "users: [{name: shop, rules: '~cart:* +get', secretRef: {name: shop}}]";
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+    private final OperatedSet set = new OperatedSet(client, NAMESPACE);
+
+    @Test
+    void changes_reach_running_nodes_and_outlive_the_operator_and_the_processes(@TempDir Path disks)
+            throws IOException {
+        CommittedCrd.apply(client, CommittedCrd.read());
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(NAMESPACE)
+                        .endMetadata()
+                        .build())
+                .create();
+        List.of("cache-auth", "cache-internal", "shop").forEach(name -> putPassword(name, name + "-1"));
+        try (FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks)) {
+            List<String> pods;
+            try (OperatorProcess _ = operator()) {
+                set.create("config: {hz: '20'}");
+                set.awaitRunning();
+                pods = podUids();
+                refuseASettingAndAddAUser();
+                rotateAll();
+            }
+            restartWithoutAnOperator(kubelet);
+            try (OperatorProcess _ = operator()) {
+                endTheGraceAndRemoveTheUser();
+            }
+            assertThat(podUids()).isEqualTo(pods);
+        }
+    }
+
+    private void refuseASettingAndAddAUser() {
+        set.edit("{config: {hz: often}, auth: {" + SHOP + "}}");
+
+        awaitCondition("refuses spec.config[hz]");
+        awaitAll("default cache-auth-1", "CONFIG GET hz", "hz 20");
+        awaitAll("shop shop-1", "GET order:1", "-NOPERM");
+    }
+
+    private void rotateAll() {
+        List.of("cache-auth", "cache-internal", "shop").forEach(name -> putPassword(name, name + "-2"));
+        set.edit("{config: {timeout: '900'}, auth: {" + SHOP + "}}");
+
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+            Secret connection = client.secrets()
+                    .inNamespace(NAMESPACE)
+                    .withName("cache-connection")
+                    .require();
+            String told = NodeSecret.password(connection, "password").orElseThrow();
+            assertThat(askAll("default " + told, "PING")).containsOnly("PONG");
+            return told.equals("cache-auth-2");
+        });
+        awaitCondition("have the wanted");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(set.reasons())
+                        .contains("ConfigRejected", "ConfigApplied", "SecretRotated")
+                        .doesNotContain("NodeRestarted"));
+    }
+
+    /// The files that are mounted still have what the pod was made with.
+    private void restartWithoutAnOperator(FakeKubelet kubelet) {
+        kubelet.kill(set.master().equals("cache-1") ? "cache-2" : "cache-1");
+        await().atMost(PATIENCE)
+                .until(() -> pods().anyMatch(pod ->
+                        pod.getStatus().getContainerStatuses().getFirst().getRestartCount() > 0));
+
+        awaitAll("default cache-auth-2", "CONFIG GET hz timeout", "hz 10 timeout 900");
+        awaitAll("default cache-auth-1", "PING", "PONG");
+        awaitAll("shop shop-2", "GET order:1", "-NOPERM");
+        awaitAll("replicaset cache-internal-1", "PING", "-WRONGPASS");
+        awaitAll("replicaset cache-internal-2", "PING", "PONG");
+    }
+
+    private void endTheGraceAndRemoveTheUser() {
+        set.edit("auth: {rotationGraceSeconds: 0}");
+
+        awaitAll("default cache-auth-1", "PING", "-WRONGPASS");
+        awaitAll("shop shop-2", "PING", "-WRONGPASS");
+        awaitAll("default cache-auth-2", "CONFIG GET timeout", "timeout 0");
+        await("the restarted node logs in at its master")
+                .atMost(PATIENCE)
+                .until(() -> askAll("default cache-auth-2", "INFO replication")
+                        .toString()
+                        .contains("connected_slaves:2"));
+    }
+
+    private void awaitCondition(String words) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(set.status().conditions())
+                        .anyMatch(each -> each.type() == ConditionType.CONFIG_APPLIED
+                                && each.message().contains(words)));
+    }
+
+    private void awaitAll(String login, String command, String beginning) {
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() ->
+                        assertThat(askAll(login, command)).hasSize(3).allMatch(reply -> reply.startsWith(beginning)));
+    }
+
+    /// The reply of each node, or why it refuses the login.
+    private List<String> askAll(String login, String command) throws IOException {
+        List<String> replies = new ArrayList<>();
+        for (Pod pod : pods().toList()) {
+            try (NodeConnection open =
+                    NodeConnection.open(pod.getStatus().getPodIP(), NodePorts.REDIS, List.of(), PATIENCE)) {
+                String admitted = NodeTalk.ask(open, ("AUTH " + login).split(" ", -1));
+                replies.add(admitted.equals("OK") ? NodeTalk.ask(open, command.split(" ", -1)) : admitted);
+            }
+        }
+        return replies;
+    }
+
+    private Stream<Pod> pods() {
+        return client.pods().inNamespace(NAMESPACE).list().getItems().stream();
+    }
+
+    private List<String> podUids() {
+        return pods().map(pod -> pod.getMetadata().getUid()).toList();
+    }
+
+    private void putPassword(String name, String password) {
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace(NAMESPACE)
+                        .endMetadata()
+                        .addToStringData("password", password)
+                        .build())
+                .serverSideApply();
+    }
+
+    private OperatorProcess operator() throws IOException {
+        KubernetesClient own = new KubernetesClientBuilder()
+                .withConfig(client.getConfiguration())
+                .withKubernetesSerialization(ClusterClient.serialization())
+                .build();
+        OperatorProcess process = new OperatorProcess(
+                new OperatorSettings(Set.of(NAMESPACE), "node:1", false, "lease", NAMESPACE, 0), own, "operator");
+        process.start();
+        return process;
+    }
+}

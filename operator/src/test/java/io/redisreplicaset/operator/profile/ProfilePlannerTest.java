@@ -1,0 +1,185 @@
+package io.redisreplicaset.operator.profile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.profile.ProfileNode.State;
+import io.redisreplicaset.operator.profile.ProfileStep.Rest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Each step is planned from the stored text alone, as by a coordinator that has just begun. `c` is the master.
+final class ProfilePlannerTest {
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private ProfileWish wish = wish("{}", "old", "old");
+    private Profile stored = Profile.first(wish, now);
+    private String published = "old";
+    private boolean isUpToDate = true;
+    private final Map<String, Profile> held = new TreeMap<>(Map.of("a", stored, "b", stored, "c", stored));
+    private final Map<String, State> states = new HashMap<>();
+    private final Map<Proposal, String> refusals = new HashMap<>();
+    private final List<String> calls = new ArrayList<>();
+
+    private static ProfileWish wish(String spec, String ofClients, String ofNodes) {
+        return ProfileWish.of(SpecYaml.spec(spec), Map.of("default", ofClients), Optional.of(ofNodes));
+    }
+
+    private State state(String node) {
+        return states.getOrDefault(node, State.ANSWERS);
+    }
+
+    private ProfileStep step() {
+        List<ProfileNode> nodes = new ArrayList<>();
+        held.forEach((name, profile) ->
+                nodes.add(new ProfileNode(name, state(name), name.equals("c"), isUpToDate, profile.serial())));
+        String wanted = wish.passwords().getOrDefault("default", published);
+        Profile read = ProfileText.read(ProfileText.of(stored)).orElseThrow();
+        ProfileStep step = new ProfilePlanner(read, wish, nodes, refusals, wanted.equals(published), now).next();
+        switch (step) {
+            case ProfileStep.Store store -> stored = store.profile();
+            case ProfileStep.Try(String node, Proposal proposal) -> {
+                calls.add("try " + node);
+                if (proposal.profile().config().containsValue("wrong")) {
+                    refusals.put(proposal, proposal.subject());
+                } else {
+                    stored = proposal.profile();
+                }
+            }
+            case ProfileStep.Send(String node) -> {
+                calls.add("send " + node);
+                held.put(node, stored);
+            }
+            case ProfileStep.Publish() -> published = wanted;
+            case Rest _ -> {}
+        }
+        return step;
+    }
+
+    private Rest settle() {
+        return (Rest) Stream.generate(this::step)
+                .limit(100)
+                .filter(Rest.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean takes(Profile profile, String password) {
+        return ProfileText.of(profile).contains("password default " + Account.hash(password));
+    }
+
+    @Test
+    void a_setting_is_tried_on_a_replica_and_reaches_the_master_last() {
+        wish = wish("config: {save: ''}", "old", "old");
+
+        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(calls).containsExactly("try b", "send b", "send a", "send c");
+    }
+
+    @Test
+    void the_master_tries_nothing_while_a_replica_may_come_back() {
+        states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
+        wish = wish("config: {hz: x}", "old", "old");
+
+        assertThat(settle().message()).isEqualTo("spec.config[hz] waits for a replica to be tried on");
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void nodes_that_all_refuse_to_start_get_the_change_untried() {
+        held.keySet().forEach(node -> states.put(node, State.REFUSES_TO_RUN));
+        wish = wish("config: {hz: x}", "old", "old");
+
+        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(stored.config()).containsKey("hz");
+    }
+
+    @Test
+    void a_refused_setting_is_not_stored_and_holds_up_no_user_and_no_password() {
+        wish = wish(
+                "{config: {hz: wrong}, auth: {users: [{name: u, rules: +get, secretRef: {name: s}}]}}", "new", "new");
+
+        assertThat(settle().reason()).isEqualTo("ConfigRejected");
+        assertThat(stored.config()).isEmpty();
+        assertThat(stored.users()).containsKey("u");
+        assertThat(stored.setPasswords()).containsExactly("new");
+        assertThat(published).isEqualTo("new");
+    }
+
+    @Test
+    void a_key_that_needs_a_restart_is_named_until_all_nodes_are_new() {
+        wish = wish("config: {databases: '4', hz: x}", "old", "old");
+        isUpToDate = false;
+        assertThat(settle().message()).startsWith("spec.config[databases]: read only at the start");
+
+        isUpToDate = true;
+        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+    }
+
+    @Test
+    void the_grace_of_an_old_password_begins_when_all_that_serve_take_the_new_one() {
+        states.put("a", State.OUT_OF_REACH);
+        wish = wish("{}", "new", "old");
+        assertThat(settle().message()).isEqualTo("Not confirmed by a");
+        assertThat(published).isEqualTo("old");
+
+        now = now.plusSeconds(9_000);
+        states.clear();
+        assertThat(settle().until()).contains(now.plusSeconds(3_600));
+        assertThat(held.values()).allMatch(profile -> takes(profile, "old") && takes(profile, "new"));
+
+        now = now.plusSeconds(3_600);
+        assertThat(settle().until()).isEmpty();
+        assertThat(held.values()).allMatch(profile -> !takes(profile, "old") && takes(profile, "new"));
+    }
+
+    @Test
+    void a_password_that_cannot_be_read_stays_as_it_was() {
+        wish = ProfileWish.of(SpecYaml.spec("{}"), Map.of(), Optional.empty());
+
+        assertThat(settle().reason()).isEqualTo("SecretMissing");
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void a_store_that_came_back_from_a_backup_overtakes_the_nodes() {
+        Profile ahead = stored.after(stored.serial() + 5);
+        held.put("a", ahead);
+
+        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(held.values()).allMatch(profile -> profile.serial() > ahead.serial());
+    }
+
+    @Test
+    void nobody_is_locked_out_after_any_step_however_passwords_change_and_nodes_fail() {
+        Random random = new Random(13);
+        for (int i = 0; i < 5_000; i++) {
+            switch (random.nextInt(12)) {
+                case 0 ->
+                    wish = wish("auth: {rotationGraceSeconds: 0}", "c" + random.nextInt(3), "n" + random.nextInt(3));
+                case 1 -> states.put(List.of("a", "b", "c").get(random.nextInt(3)), State.OUT_OF_REACH);
+                case 2 -> states.clear();
+                default -> {}
+            }
+            String where = "seed 13, step " + i + ": " + step();
+            for (Profile node : held.values()) {
+                String proven = node.setPasswords().getFirst();
+                assertThat(takes(node, published)).as(where).isTrue();
+                assertThat(stored.setPasswords()).as(where).contains(proven);
+                assertThat(held.values())
+                        .as(where)
+                        .allMatch(caller -> caller.setPasswords().contains(proven));
+            }
+        }
+        states.clear();
+        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(stored.setPasswords()).containsExactly(wish.setPassword().orElseThrow());
+    }
+}
