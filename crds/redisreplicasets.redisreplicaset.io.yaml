@@ -641,10 +641,16 @@ spec:
                     type: object
                 type: object
               auth:
-                description: The password. Cannot be changed once the set exists.
+                description: Passwords and users.
                 properties:
+                  rotationGraceSeconds:
+                    description: "How long a replaced password of an application still logs in, from when all nodes take the new one. Default: 3600."
+                    format: int32
+                    maximum: 2592000
+                    minimum: 0
+                    type: integer
                   secretRef:
-                    description: "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth."
+                    description: "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth. The reference cannot be changed; to change the password in the Secret rotates it."
                     properties:
                       key:
                         default: password
@@ -660,12 +666,59 @@ spec:
                     required:
                     - name
                     type: object
+                  users:
+                    description: ACL users besides `default`. A change is applied without a restart.
+                    items:
+                      properties:
+                        name:
+                          description: The name that the user logs in with.
+                          maxLength: 64
+                          minLength: 1
+                          pattern: "^[A-Za-z0-9][A-Za-z0-9_.@-]*$"
+                          type: string
+                        rules:
+                          description: "Keys, channels and commands as ACL SETUSER takes them, for example `~cart:* +@read`. No passwords."
+                          maxLength: 1024
+                          minLength: 1
+                          pattern: "^([-+~%&(][!-~]*|allkeys|allchannels|allcommands)( ([-+~%&(][!-~]*|allkeys|allchannels|allcommands))*$"
+                          type: string
+                        secretRef:
+                          description: A Secret of the same namespace that holds the user's password.
+                          properties:
+                            key:
+                              default: password
+                              description: Key of the Secret whose value is the password.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            name:
+                              description: Name of the Secret.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                          required:
+                          - name
+                          type: object
+                      required:
+                      - name
+                      - rules
+                      - secretRef
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .name
+                        message: belongs to the operator
+                        rule: "!(self.name in ['default', 'replicaset'])"
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                 type: object
               config:
                 additionalProperties:
                   maxLength: 512
                   type: string
-                description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. Keys that the operator owns, such as port, dir and requirepass, are refused by name."
+                description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. Keys that the operator owns, such as port, dir and requirepass, are refused by name. A change is tried on one replica and applied without a restart, save for the few keys that a node reads only at its start."
                 maxProperties: 64
                 type: object
               durability:
@@ -1049,6 +1102,7 @@ spec:
                       description: What the condition is about.
                       enum:
                       - Accepted
+                      - ConfigApplied
                       - DataLossRisk
                       - MasterAvailable
                       - Paused

@@ -11,7 +11,7 @@ metadata:
     redisreplicaset.io/set: "feed"
     redisreplicaset.io/node: "feed-0"
     redisreplicaset.io/role: "master"
-    redisreplicaset.io/revision: "683af0f51e"
+    redisreplicaset.io/revision: "288a7e1a66"
   name: "feed-0"
   namespace: "shop"
   ownerReferences:
@@ -41,6 +41,10 @@ spec:
     - "feed-0"
     - "--replicaset-password-file"
     - "/etc/rrs-internal/password"
+    - "--replicaset-profile-file"
+    - "/etc/rrs-profile/profile"
+    - "--replicaset-profile-copy"
+    - "/tmp/profile"
     - "--replicaset-durability"
     - "async"
     - "--replicaset-detection-timeout"
@@ -120,6 +124,9 @@ spec:
     - mountPath: "/etc/rrs-internal"
       name: "internal"
       readOnly: true
+    - mountPath: "/etc/rrs-profile"
+      name: "profile"
+      readOnly: true
   enableServiceLinks: false
   hostname: "feed-0"
   restartPolicy: "Always"
@@ -160,6 +167,10 @@ spec:
       - key: "password"
         path: "password"
       secretName: "feed-internal"
+  - name: "profile"
+    secret:
+      defaultMode: 288
+      secretName: "feed-profile"
 ---
 apiVersion: "v1"
 kind: "Service"

@@ -2,6 +2,8 @@
 apiVersion: "v1"
 kind: "Pod"
 metadata:
+  annotations:
+    redisreplicaset.io/base-revision: "7faa9625f8"
   labels:
     app.kubernetes.io/name: "redisreplicaset"
     app.kubernetes.io/instance: "sessions"
@@ -11,7 +13,7 @@ metadata:
     redisreplicaset.io/set: "sessions"
     redisreplicaset.io/node: "sessions-0"
     redisreplicaset.io/role: "master"
-    redisreplicaset.io/revision: "b9951f5e3f"
+    redisreplicaset.io/revision: "f8e83a58ff"
   name: "sessions-0"
   namespace: "shop"
   ownerReferences:
@@ -41,6 +43,10 @@ spec:
     - "sessions-0"
     - "--replicaset-password-file"
     - "/etc/rrs-internal/password"
+    - "--replicaset-profile-file"
+    - "/etc/rrs-profile/profile"
+    - "--replicaset-profile-copy"
+    - "/tmp/profile"
     - "--replicaset-durability"
     - "quorum"
     - "--replicaset-detection-timeout"
@@ -127,6 +133,9 @@ spec:
     - mountPath: "/etc/rrs-internal"
       name: "internal"
       readOnly: true
+    - mountPath: "/etc/rrs-profile"
+      name: "profile"
+      readOnly: true
   enableServiceLinks: false
   hostname: "sessions-0"
   restartPolicy: "Always"
@@ -169,6 +178,10 @@ spec:
       - key: "password"
         path: "password"
       secretName: "sessions-internal"
+  - name: "profile"
+    secret:
+      defaultMode: 288
+      secretName: "sessions-profile"
 ---
 apiVersion: "v1"
 kind: "PersistentVolumeClaim"

@@ -11,7 +11,7 @@ metadata:
     redisreplicaset.io/set: "orders"
     redisreplicaset.io/node: "orders-0"
     redisreplicaset.io/role: "master"
-    redisreplicaset.io/revision: "b32a7df5da"
+    redisreplicaset.io/revision: "bf94d5b759"
   name: "orders-0"
   namespace: "shop"
   ownerReferences:
@@ -41,6 +41,10 @@ spec:
     - "orders-0"
     - "--replicaset-password-file"
     - "/etc/rrs-internal/password"
+    - "--replicaset-profile-file"
+    - "/etc/rrs-profile/profile"
+    - "--replicaset-profile-copy"
+    - "/tmp/profile"
     - "--replicaset-durability"
     - "quorum"
     - "--replicaset-detection-timeout"
@@ -120,6 +124,9 @@ spec:
     - mountPath: "/etc/rrs-internal"
       name: "internal"
       readOnly: true
+    - mountPath: "/etc/rrs-profile"
+      name: "profile"
+      readOnly: true
   enableServiceLinks: false
   hostname: "orders-0"
   restartPolicy: "Always"
@@ -160,6 +167,10 @@ spec:
       - key: "password"
         path: "password"
       secretName: "orders-internal"
+  - name: "profile"
+    secret:
+      defaultMode: 288
+      secretName: "orders-profile"
 ---
 apiVersion: "v1"
 kind: "Service"

@@ -1,6 +1,8 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// How a node's process divides the memory limit of its container. The data get what is left: the node works its
 /// `maxmemory` out by itself, and anew when the limit of a running pod changes.
@@ -13,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 /// @param heapMib for connections, requests and replies
 /// @param bufferMib for the backlog, and for what clients and replicas are sent
 record NodeMemory(long heapMib, long bufferMib) {
+    private static final Pattern HEAP = Pattern.compile("-Xmx([0-9]{1,9})m");
     private static final int PART = 5;
     private static final long LEAST_HEAP_MIB = 48;
     private static final long LEAST_BUFFER_MIB = 32;
@@ -20,6 +23,13 @@ record NodeMemory(long heapMib, long bufferMib) {
     static NodeMemory of(Quantity limit) {
         long mib = Quantity.getAmountInBytes(limit).longValue() >> 20;
         return new NodeMemory(Math.max(LEAST_HEAP_MIB, mib / PART), Math.max(LEAST_BUFFER_MIB, mib / PART));
+    }
+
+    /// Whether this heap is at most a quarter larger than that of a process which was started with those options.
+    boolean isWithinAQuarterOf(String javaOptions) {
+        Matcher heap = HEAP.matcher(javaOptions);
+        // One more, since that heap was rounded down.
+        return heap.find() && heapMib * 4 <= (Long.parseLong(heap.group(1)) + 1) * 5;
     }
 
     String javaOptions() {

@@ -44,6 +44,9 @@ public final class NodePods {
         labels.put(Labels.REVISION, PodRevision.of(spec, image));
         Map<String, String> annotations = new LinkedHashMap<>(spec.podAnnotations());
         annotations.putAll(UserMetadata.remembered(spec));
+        if (spec.resources() != null) {
+            annotations.put(PodResize.BASE_REVISION, PodRevision.apartFromResources(spec, image));
+        }
         return new PodBuilder()
                 .withMetadata(Metadata.owned(set, Names.node(name, ordinal), labels)
                         .withAnnotations(annotations)

@@ -38,12 +38,21 @@ public final class PodRevision {
 
     /// @param image that the pod runs, whoever chose it
     public static String of(RedisReplicaSetSpec spec, String image) {
-        byte[] hash = sha256().digest(text(spec, image).getBytes(StandardCharsets.UTF_8));
+        return hash(text(spec, image, spec.resources()));
+    }
+
+    /// The same for pods that differ in nothing but their resources.
+    static String apartFromResources(RedisReplicaSetSpec spec, String image) {
+        return hash(text(spec, image, null));
+    }
+
+    private static String hash(String text) {
+        byte[] hash = sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash).substring(0, HEX_DIGITS);
     }
 
     /// One line a field, in the order of their names; each value with its length, so that no value can pass for two.
-    private static String text(RedisReplicaSetSpec spec, String image) {
+    private static String text(RedisReplicaSetSpec spec, String image, @Nullable ResourcesSpec resources) {
         Map<String, String> fields = new TreeMap<>();
         fields.put("template", String.valueOf(TEMPLATE));
         fields.put("image", image);
@@ -56,7 +65,6 @@ public final class PodRevision {
         ConfigKeys.readAtStart(spec.config()).forEach((key, value) -> fields.put("config/" + key, value));
         AuthSpec.SecretRef secret = spec.passwordSecret();
         put(fields, "secret", secret == null ? null : secret.name() + "/" + secret.key());
-        ResourcesSpec resources = spec.resources();
         if (resources != null) {
             resources.requests().forEach((name, amount) -> fields.put("requests/" + name, plain(amount)));
             resources.limits().forEach((name, amount) -> fields.put("limits/" + name, plain(amount)));

@@ -19,6 +19,7 @@
 /// | around them | duty |
 /// |---|---|
 /// | [Names], [Labels] | what the objects of a set are called; how they are labelled |
+/// | [PodResize] | whether a running pod gets other resources in place |
 /// | `Metadata` | where an object lives, whose it is and what it is labelled |
 /// | `UserMetadata` | which labels and annotations of a pod came from the spec |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the one container of a pod; its image; where it listens |

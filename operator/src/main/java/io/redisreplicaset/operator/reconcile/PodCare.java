@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.PodDifference;
+import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.Trouble;
@@ -18,12 +19,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// What is done to pods without asking the failover machine, since it changes no role and loses nothing: labels of the
-/// user's, and pods of which only the object is left.
+/// user's, resources, and pods of which only the object is left.
 final class PodCare {
     /// How long after its grace period a pod whose host does not answer still keeps its name.
     static final Duration LOST_AFTER = Duration.ofSeconds(30);
+
+    /// The revision of a pod that has to be replaced for the sake of its resources.
+    private static final String NOT_RESIZED = "not-resized";
 
     private final SetPods pods;
     private final SetEvents events;
@@ -48,7 +53,7 @@ final class PodCare {
                 tell(set, pod, "it has ended: " + why(pod));
                 pods.remove(pod);
             } else if (pod.getMetadata().getDeletionTimestamp() == null) {
-                relabel(set, image, pod);
+                adjust(set, image, pod);
             }
         }
     }
@@ -69,13 +74,49 @@ final class PodCare {
         troubles.putAll(now);
     }
 
-    private void relabel(RedisReplicaSet set, String image, Pod pod) {
+    private void adjust(RedisReplicaSet set, String image, Pod pod) {
         String name = set.getMetadata().getName();
         int ordinal = Names.ordinal(name, pod.getMetadata().getName()).orElseThrow();
         // The role is the failover protocol's affair: whatever it is, it is wanted.
         NodeRole role = NodeRole.of(pod.getMetadata().getLabels().getOrDefault(Labels.ROLE, ""))
                 .orElse(NodeRole.JOINING);
-        switch (PodDifference.between(NodePods.pod(set, ordinal, role, image), pod)) {
+        Pod wanted = NodePods.pod(set, ordinal, role, image);
+        switch (PodResize.between(wanted, pod, wallClock.instant())) {
+            case PodResize.None _ -> relabel(wanted, pod);
+            case PodResize.Impossible(String why) -> leaveToTheRoll(set, pod, why, wanted);
+            case PodResize.InPlace(var resources, String revision) ->
+                pods.resize(pod, resources)
+                        .ifPresentOrElse(
+                                why -> leaveToTheRoll(set, pod, why, wanted), () -> noteResized(set, pod, revision));
+        }
+    }
+
+    private void noteResized(RedisReplicaSet set, Pod pod, String revision) {
+        pods.relabel(pod, Map.of(Labels.REVISION, revision), Map.of());
+        String node = pod.getMetadata().getName();
+        events.tell(SetReference.of(set), Reason.NODE_RESIZED, node + " is resized in place", Optional.of(node));
+    }
+
+    private void leaveToTheRoll(RedisReplicaSet set, Pod pod, String why, Pod wanted) {
+        // A pod that was never resized keeps its revision, and so may stay if the user takes the change back.
+        boolean isOutdated = PodDifference.between(wanted, pod) instanceof PodDifference.Replace;
+        Map<String, @Nullable String> labels = new HashMap<>();
+        if (!isOutdated) {
+            labels.put(Labels.REVISION, NOT_RESIZED);
+        }
+        Map<String, @Nullable String> annotations = new HashMap<>();
+        annotations.put(PodResize.BASE_REVISION, null);
+        pods.relabel(pod, labels, annotations);
+        String node = pod.getMetadata().getName();
+        events.tell(
+                SetReference.of(set),
+                Reason.RESTART_REQUIRED,
+                "spec.resources: " + node + " cannot be resized in place: " + why,
+                Optional.of(node));
+    }
+
+    private void relabel(Pod wanted, Pod pod) {
+        switch (PodDifference.between(wanted, pod)) {
             case PodDifference.None _, PodDifference.Replace _ -> {}
             case PodDifference.Relabel(var labels, var annotations) -> pods.relabel(pod, labels, annotations);
         }

@@ -3,11 +3,14 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.LinkedHashMap;
@@ -75,6 +78,24 @@ final class SetPods {
             if (!isGone(refused)) {
                 throw refused;
             }
+        }
+    }
+
+    /// Gives the node's container other resources, which the kubelet then carries out.
+    ///
+    /// @return why the API server refuses, as one before 1.33 does; empty where it agrees
+    Optional<String> resize(Pod pod, ResourceRequirements resources) {
+        Map<String, Object> container = Map.of("name", NodeContainer.NAME, "resources", resources);
+        String patch =
+                client.getKubernetesSerialization().asJson(Map.of("spec", Map.of("containers", List.of(container))));
+        try {
+            overlay.wrote(client.resource(pod)
+                    .subresource("resize")
+                    .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch));
+            metrics.wrote("pod");
+            return Optional.empty();
+        } catch (KubernetesClientException refused) {
+            return Optional.of(PlainReason.of(refused));
         }
     }
 

@@ -34,6 +34,9 @@ final class SetSecrets implements ProfileStore {
     /// How old what was read may be.
     private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
 
+    /// How long a due reading waits for a pass that comes anyway: a set at rest has one a minute.
+    private static final Duration SLACK = Duration.ofSeconds(10);
+
     private static final Duration REREAD_LACKING_AFTER = Duration.ofSeconds(5);
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -64,7 +67,8 @@ final class SetSecrets implements ProfileStore {
 
     /// The earlier of that moment and the one at which the Secrets are read again.
     Instant nextLook(Instant latest) {
-        return rereadAt.isAfter(clock.instant()) && rereadAt.isBefore(latest) ? rereadAt : latest;
+        Instant look = rereadAt.plus(SLACK);
+        return look.isAfter(clock.instant()) && look.isBefore(latest) ? look : latest;
     }
 
     /// Reads the Secrets if that is due, or if the spec or an annotation has changed.

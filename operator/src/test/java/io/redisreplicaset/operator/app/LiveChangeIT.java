@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -15,6 +16,7 @@ import io.redisreplicaset.operator.RealNode;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.PodResize;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.NodeTalk;
 import java.io.IOException;
@@ -22,13 +24,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Settings, users and passwords of one set change, over a real API server and real nodes, and no pod is replaced.
+/// Settings, users, passwords and resources of one running set change, over a real API server and real nodes.
 final class LiveChangeIT {
     private static final String NAMESPACE = "live";
     private static final String SHOP = "users: [{name: shop, rules: '~cart:* +get', secretRef: {name: shop}}]";
@@ -53,7 +56,7 @@ final class LiveChangeIT {
         try (FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks)) {
             List<String> pods;
             try (OperatorProcess _ = operator()) {
-                set.create("config: {hz: '20'}");
+                set.create(spec("config: {hz: '20'}"));
                 set.awaitRunning();
                 pods = podUids();
                 refuseASettingAndAddAUser();
@@ -62,13 +65,15 @@ final class LiveChangeIT {
             restartWithoutAnOperator(kubelet);
             try (OperatorProcess _ = operator()) {
                 endTheGraceAndRemoveTheUser();
+                resize();
+                assertThat(podUids()).isEqualTo(pods);
+                resizeAsTheApiServerRefuses();
             }
-            assertThat(podUids()).isEqualTo(pods);
         }
     }
 
     private void refuseASettingAndAddAUser() {
-        set.edit("{config: {hz: often}, auth: {" + SHOP + "}}");
+        set.edit(spec("config: {hz: often}, auth: {" + SHOP + "}"));
 
         awaitCondition("refuses spec.config[hz]");
         awaitAll("default cache-auth-1", "CONFIG GET hz", "hz 20");
@@ -77,7 +82,7 @@ final class LiveChangeIT {
 
     private void rotateAll() {
         List.of("cache-auth", "cache-internal", "shop").forEach(name -> putPassword(name, name + "-2"));
-        set.edit("{config: {timeout: '900'}, auth: {" + SHOP + "}}");
+        set.edit(spec("config: {timeout: '900'}, auth: {" + SHOP + "}"));
 
         await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
             Secret connection = client.secrets()
@@ -110,7 +115,7 @@ final class LiveChangeIT {
     }
 
     private void endTheGraceAndRemoveTheUser() {
-        set.edit("auth: {rotationGraceSeconds: 0}");
+        set.edit(spec("auth: {rotationGraceSeconds: 0}"));
 
         awaitAll("default cache-auth-1", "PING", "-WRONGPASS");
         awaitAll("shop shop-2", "PING", "-WRONGPASS");
@@ -120,6 +125,37 @@ final class LiveChangeIT {
                 .until(() -> askAll("default cache-auth-2", "INFO replication")
                         .toString()
                         .contains("connected_slaves:2"));
+    }
+
+    private void resize() {
+        set.awaitRunning();
+        String revision = set.status().revision();
+
+        set.edit("resources: {limits: {memory: 600Mi, ephemeral-storage: 1Gi}}");
+
+        await().atMost(PATIENCE)
+                .until(() -> !Objects.equals(revision, set.status().revision()));
+        assertThat(set.status().updatedReplicas()).isEqualTo(3);
+        assertThat(pods())
+                .allSatisfy(pod -> assertThat(pod.getSpec()
+                                .getContainers()
+                                .getFirst()
+                                .getResources()
+                                .getLimits())
+                        .containsEntry("memory", new Quantity("600Mi")));
+    }
+
+    private void resizeAsTheApiServerRefuses() {
+        set.edit("resources: {limits: {memory: 600Mi, ephemeral-storage: 2Gi}}");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(set.reasons()).contains("NodeResized", "RestartRequired", "RollingUpdateStarted"));
+        assertThat(pods()).anyMatch(pod -> !pod.getMetadata().getAnnotations().containsKey(PodResize.BASE_REVISION));
+    }
+
+    private static String spec(String fields) {
+        return "{resources: {limits: {memory: 512Mi, ephemeral-storage: 1Gi}}, " + fields + "}";
     }
 
     private void awaitCondition(String words) {

@@ -16,7 +16,7 @@ final class PodRevisionTest {
             durability: Quorum
             failover: {detectionTimeoutMillis: 700, isolation: CloseWrites, isolationTimeoutMillis: 500}
             persistence: {enabled: true, size: 1Gi}
-            config: {maxmemory: 1gb, timeout: "10"}
+            config: {maxmemory: 1gb, transport: nio}
             auth: {secretRef: {name: mine}}
             resources: {requests: {cpu: 500m}, limits: {memory: 1Gi}}
             nodeSelector: {disk: ssd}
@@ -29,8 +29,8 @@ final class PodRevisionTest {
     /// of every set, and must want to.
     @Test
     void an_upgrade_of_the_operator_restarts_no_pod() {
-        assertThat(PodRevision.of(SpecYaml.spec("{}"), "image")).isEqualTo("306de7aa36");
-        assertThat(PodRevision.of(SpecYaml.spec(FULL), "image")).isEqualTo("f631ae3e16");
+        assertThat(PodRevision.of(SpecYaml.spec("{}"), "image")).isEqualTo("55415f69c7");
+        assertThat(PodRevision.of(SpecYaml.spec(FULL), "image")).isEqualTo("219462506a");
     }
 
     @TestFactory

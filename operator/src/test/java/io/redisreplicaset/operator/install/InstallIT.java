@@ -77,6 +77,7 @@ final class InstallIT {
                         "create /pods market",
                         "delete /pods market",
                         "patch /pods market",
+                        "patch /pods/resize market",
                         "patch /persistentvolumeclaims market",
                         "get /secrets market",
                         "update /secrets market",

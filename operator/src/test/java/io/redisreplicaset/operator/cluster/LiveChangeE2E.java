@@ -1,0 +1,62 @@
+package io.redisreplicaset.operator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import redis.clients.jedis.Jedis;
+
+/// What only a kubelet shows: a pod is resized under its process, and a container that restarts has what was changed.
+final class LiveChangeE2E {
+    @RegisterExtension
+    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+
+    private final UserSet set = CLUSTER.set("tuned");
+
+    @Test
+    void a_limit_a_setting_and_a_password_change_in_place_and_outlive_the_container()
+            throws IOException, InterruptedException {
+        set.apply("{replicas: 1, terminationGracePeriodSeconds: 2, resources: {limits: {memory: 400Mi}}}")
+                .awaitRunning(1);
+        List<String> pods = set.podUids();
+
+        CLUSTER.kubectl("patch", "secret", "tuned-auth", "--patch", "{\"stringData\": {\"password\": \"second\"}}");
+        set.patch("{\"config\": {\"hz\": \"20\"}, \"resources\": {\"limits\": {\"memory\": \"480Mi\"}}}");
+
+        awaitTheSettingByTheNewPassword();
+        await().atMost(UserSet.PATIENCE)
+                .untilAsserted(() -> assertThat(container().getResources().getLimits())
+                        .containsEntry("memory", new Quantity("480Mi")));
+        assertThat(container().getRestartCount()).isZero();
+        // True only once the node has written its copy, beside a read-only root.
+        await().atMost(UserSet.PATIENCE)
+                .untilAsserted(() -> assertThat(set.status().conditions())
+                        .anyMatch(each ->
+                                each.type() == ConditionType.CONFIG_APPLIED && each.status() == ConditionStatus.TRUE));
+
+        CLUSTER.signal(CLUSTER.namespace(), "tuned-0", "KILL");
+
+        await().atMost(UserSet.PATIENCE).until(() -> container().getRestartCount() > 0);
+        awaitTheSettingByTheNewPassword();
+        assertThat(set.podUids()).isEqualTo(pods);
+    }
+
+    private void awaitTheSettingByTheNewPassword() {
+        await().atMost(UserSet.PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            try (Jedis master = set.connect()) {
+                assertThat(master.configGet("hz")).containsEntry("hz", "20");
+            }
+        });
+    }
+
+    private ContainerStatus container() {
+        return set.pods().getFirst().getStatus().getContainerStatuses().getFirst();
+    }
+}

@@ -1,0 +1,74 @@
+package io.redisreplicaset.operator.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.SpecYaml;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+final class PodResizeTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final String FIRST = "resources: {limits: {cpu: 500m, memory: 1Gi}}";
+
+    private final Pod running = with(pod(FIRST), "Ready", "");
+
+    private static Pod pod(String spec) {
+        return NodePods.pod(SpecYaml.set("cache", spec), 0, NodeRole.MASTER, "image");
+    }
+
+    private static Pod with(Pod pod, String condition, String reason) {
+        return new PodBuilder(pod)
+                .editOrNewStatus()
+                .addNewCondition()
+                .withType(condition)
+                .withStatus("True")
+                .withReason(reason)
+                .withLastTransitionTime(NOW.toString())
+                .endCondition()
+                .endStatus()
+                .build();
+    }
+
+    private PodResize toLimits(String limits) {
+        return PodResize.between(pod("resources: {limits: {" + limits + "}}"), running, NOW);
+    }
+
+    @Test
+    void processors_change_in_place_and_memory_grows_by_a_quarter_of_what_the_pod_began_with() {
+        assertThat(toLimits("cpu: 100m, memory: 1Gi")).isInstanceOf(PodResize.InPlace.class);
+        PodResize.InPlace grown = (PodResize.InPlace) toLimits("cpu: 500m, memory: 1280Mi");
+        assertThat(grown.resources().getRequests()).containsEntry("memory", new Quantity("1280Mi"));
+
+        running.getSpec().getContainers().getFirst().setResources(grown.resources());
+
+        assertThat(toLimits("cpu: 500m, memory: 1300Mi")).isInstanceOf(PodResize.Impossible.class);
+    }
+
+    @Test
+    void less_memory_or_a_limit_less_needs_another_pod() {
+        assertThat(toLimits("cpu: 500m, memory: 1000Mi")).isInstanceOf(PodResize.Impossible.class);
+        assertThat(toLimits("memory: 1Gi")).isInstanceOf(PodResize.Impossible.class);
+    }
+
+    @Test
+    void a_pod_that_differs_in_more_is_not_resized() {
+        Pod wanted = pod("{durability: Quorum, resources: {limits: {cpu: 600m, memory: 1Gi}}}");
+
+        assertThat(PodResize.between(wanted, running, NOW)).isEqualTo(new PodResize.None());
+    }
+
+    @Test
+    void a_resize_that_the_kubelet_refuses_or_puts_off_for_long_is_given_up() {
+        Pod deferred = with(running, "PodResizePending", "Deferred");
+
+        assertThat(PodResize.between(pod(FIRST), deferred, NOW)).isEqualTo(new PodResize.None());
+        assertThat(PodResize.between(pod(FIRST), deferred, NOW.plusSeconds(61)))
+                .isInstanceOf(PodResize.Impossible.class);
+        assertThat(PodResize.between(pod(FIRST), with(running, "PodResizePending", "Infeasible"), NOW))
+                .isInstanceOf(PodResize.Impossible.class);
+    }
+}
