@@ -122,4 +122,9 @@ final class MetaFile implements MetaStore {
         }
         slots = slots.written(meta);
     }
+
+    @Override
+    public Space space() {
+        return new Space(folder.toFile().getTotalSpace(), folder.toFile().getUsableSpace());
+    }
 }

@@ -108,7 +108,7 @@ final class MemberMachine {
                 membership().status(core.clock().nanos()),
                 core,
                 ports().replication(),
-                new DiskReport(promises.canPromise(), trouble, membership().awaitsDisk(), lacksBase()));
+                new DiskReport(promises.canPromise(), trouble, membership().awaitsDisk(), lacksBase(), meta().space()));
     }
 
     private boolean lacksBase() {

@@ -9,4 +9,20 @@ public interface MetaStore {
     ///
     /// @throws IOException it may not be there; what was there before still is. The message is the disk's reason
     void write(NodeMeta meta) throws IOException;
+
+    /// The file system of the store.
+    ///
+    /// @param usableBytes what this process may still write
+    record Space(long totalBytes, long usableBytes) {
+        public static final Space UNKNOWN = new Space(0, 0);
+
+        long usedPercent() {
+            return totalBytes == 0 ? 0 : (long) (100.0 * (totalBytes - usableBytes) / totalBytes);
+        }
+    }
+
+    /// Waits for the disk.
+    default Space space() {
+        return Space.UNKNOWN;
+    }
 }

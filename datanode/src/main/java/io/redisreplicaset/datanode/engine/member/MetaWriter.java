@@ -22,6 +22,9 @@ final class MetaWriter {
     private String toldTrouble = "";
     private String knownTroubleOfSaves = "";
 
+    /// Measured by the disk's thread after each write, and so every few seconds.
+    private volatile MetaStore.Space space = MetaStore.Space.UNKNOWN;
+
     /// @param disk a worker of its own: a promise does not queue behind the blocks of a snapshot
     /// @param onDisk hears on the owner's thread of each meta that is there
     MetaWriter(MetaStore store, DiskWorker disk, Executor owner, Clock clock, NodeLog log, Consumer<NodeMeta> onDisk) {
@@ -31,6 +34,10 @@ final class MetaWriter {
         this.clock = clock;
         this.log = log;
         this.onDisk = onDisk;
+    }
+
+    MetaStore.Space space() {
+        return space;
     }
 
     MetaQueue queue() {
@@ -65,6 +72,7 @@ final class MetaWriter {
                 .ifPresent(meta -> disk.execute(() -> {
                     String refusal = tryToWrite(meta);
                     owner.execute(() -> ended(meta, refusal));
+                    space = store.space();
                 }));
     }
 
