@@ -73,7 +73,10 @@ final class DiskSide {
         if (sim.isCalm() && !isSlow) {
             // Still the turn that asked, which tells of its own deeds.
             if (queue.ended(tryToStore(meta), node.now())) {
-                List<Effect> _ = node.membership().persisted(meta, node.now());
+                // A master that hands over lets its clients go only by this answer.
+                node.carryOut(node.membership().persisted(meta, node.now()).stream()
+                        .filter(Effect.DropClients.class::isInstance)
+                        .toList());
             }
             return;
         }
