@@ -1,5 +1,5 @@
 # What the operator may do. Of a set it changes the status, and takes annotations away that were commands; it reads a
-# Secret by its name and lists none; it deletes pods and volumes, and leaves the rest to the garbage collector; it runs
+# Secret by its name and lists none; it deletes pods, volumes, and a budget or policy that is switched off; it runs
 # nothing in a pod.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -28,7 +28,10 @@ rules:
     verbs: [create, get, list, update, watch]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
-    verbs: [create, get, list, patch, watch]
+    verbs: [create, delete, get, list, patch, watch]
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [create, delete, get, list, patch, watch]
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create, get]

@@ -4,4 +4,7 @@ resources:
   - cache.yaml
   - quorum.yaml
   - chain.yaml
+  - tree.yaml
+  - exposed.yaml
+  - supervised.yaml
   - persistent.yaml

@@ -706,6 +706,10 @@ spec:
                     minimum: 200
                     type: integer
                 type: object
+              hibernated:
+                default: false
+                description: "When true all nodes save and end, the master first; volumes, Services and Secrets stay. False brings the set back with its data. Needs persistence."
+                type: boolean
               image:
                 description: "Image of the data node. Default: the one that the operator is configured with, so an upgrade of the operator brings a rolling update."
                 maxLength: 512
@@ -718,6 +722,49 @@ spec:
                 - IfNotPresent
                 - Never
                 type: string
+              networkPolicy:
+                default:
+                  enabled: false
+                description: Who may connect to the nodes.
+                properties:
+                  clientCidrs:
+                    description: "IPv4 ranges of further clients, as the pods see their addresses."
+                    items:
+                      maxLength: 18
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  clientNamespaces:
+                    description: "Namespaces whose pods may be clients. Default: that of the set."
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  clientPodLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: "Labels that a pod of those namespaces must have to be a client. Default: none."
+                    maxProperties: 32
+                    type: object
+                  enabled:
+                    default: false
+                    description: "Whether a NetworkPolicy admits only the set's nodes, the operator and the clients named here. The port of health and metrics stays open."
+                    type: boolean
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .clientNamespaces
+                  message: every entry is the name of a namespace
+                  rule: "!has(self.clientNamespaces) || self.clientNamespaces.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))"
+                - fieldPath: .clientCidrs
+                  message: every entry is an IPv4 range such as 10.0.0.0/8
+                  rule: "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('^((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])$'))"
+                - fieldPath: .clientPodLabels
+                  message: every key and value has the syntax of a label
+                  rule: "!has(self.clientPodLabels) || self.clientPodLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.clientPodLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
               nodeSelector:
                 additionalProperties:
                   maxLength: 63
@@ -735,6 +782,20 @@ spec:
                   reclaimPolicy: Retain
                 description: Where the data lives.
                 properties:
+                  autoGrow:
+                    description: Lets the volumes grow by half when one is 85 % full. Their StorageClass must allow expansion.
+                    properties:
+                      maxSize:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: The size beyond which no volume grows by itself.
+                        maxLength: 32
+                        pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
+                        x-kubernetes-int-or-string: true
+                    required:
+                    - maxSize
+                    type: object
                   enabled:
                     default: false
                     description: Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and goes with the pod. Cannot be changed once the set exists.
@@ -776,12 +837,36 @@ spec:
                 - fieldPath: .size
                   message: "a volume can grow, not shrink"
                   rule: '!has(self.size) || !has(oldSelf.size) || quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0'
+                - fieldPath: .autoGrow
+                  message: autoGrow needs persistence.enabled
+                  rule: '!has(self.autoGrow) || self.enabled'
+                - fieldPath: .autoGrow.maxSize
+                  message: maxSize is at least size
+                  rule: '!has(self.autoGrow) || !has(self.size) || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0'
               podAnnotations:
                 additionalProperties:
                   maxLength: 4096
                   type: string
                 description: Further annotations of the pods. A change is applied without a restart.
                 maxProperties: 32
+                type: object
+              podDisruptionBudget:
+                default:
+                  enabled: true
+                  maxUnavailable: 1
+                description: How many nodes may be evicted at a time.
+                properties:
+                  enabled:
+                    default: true
+                    description: Whether the set has a PodDisruptionBudget.
+                    type: boolean
+                  maxUnavailable:
+                    default: 1
+                    description: How many nodes drains may take at a time. More than 1 must leave a majority.
+                    format: int32
+                    maximum: 4
+                    minimum: 1
+                    type: integer
                 type: object
               podLabels:
                 additionalProperties:
@@ -790,6 +875,43 @@ spec:
                 description: Further labels of the pods. A change is applied without a restart.
                 maxProperties: 32
                 type: object
+              podTemplate:
+                description: Further fields of the pods. A change is a rolling update.
+                properties:
+                  imagePullSecrets:
+                    description: Names of the Secrets with which the image is pulled.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  priorityClassName:
+                    description: PriorityClass of the pods.
+                    maxLength: 253
+                    type: string
+                  runtimeClassName:
+                    description: RuntimeClass of the pods.
+                    maxLength: 253
+                    type: string
+                  schedulerName:
+                    description: The scheduler that places the pods.
+                    maxLength: 253
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .priorityClassName
+                  message: is a DNS name in lower case
+                  rule: "!has(self.priorityClassName) || self.priorityClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                - fieldPath: .runtimeClassName
+                  message: is a DNS name in lower case
+                  rule: "!has(self.runtimeClassName) || self.runtimeClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                - fieldPath: .schedulerName
+                  message: is a DNS name in lower case
+                  rule: "!has(self.schedulerName) || self.schedulerName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                - fieldPath: .imagePullSecrets
+                  message: every entry is the name of a Secret
+                  rule: "!has(self.imagePullSecrets) || self.imagePullSecrets.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
               replicas:
                 default: 3
                 description: "Number of data nodes, the master included. `kubectl scale` changes it."
@@ -823,6 +945,36 @@ spec:
                     maxProperties: 16
                     type: object
                 type: object
+              services:
+                default:
+                  type: ClusterIP
+                description: "The Services of clients, <set> and <set>-ro."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      maxLength: 4096
+                      type: string
+                    description: "Annotations of both Services, such as those that a load balancer reads."
+                    maxProperties: 32
+                    type: object
+                  trafficDistribution:
+                    description: "PreferClose: <set>-ro leads to replicas in the client's own zone where there are any. Needs Kubernetes 1.31."
+                    enum:
+                    - PreferClose
+                    type: string
+                  type:
+                    default: ClusterIP
+                    description: Type of both Services.
+                    enum:
+                    - ClusterIP
+                    - LoadBalancer
+                    - NodePort
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .annotations
+                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               terminationGracePeriodSeconds:
                 default: 30
                 description: How long a node that is told to stop may take to hand over mastership and to save its data.
@@ -863,13 +1015,57 @@ spec:
                   type: Star
                 description: Who replicates from whom.
                 properties:
+                  maxFanOut:
+                    description: "How many replicas a node of a Tree feeds. While a node is down, the one above it feeds its replicas as well. Default: 2."
+                    format: int32
+                    maximum: 8
+                    minimum: 1
+                    type: integer
                   type:
                     default: Star
-                    description: "Star: every replica follows the master. Chain: each replica follows the one before it, so the master feeds a single replica. Can be changed at any time; nodes are pointed anew without a restart."
+                    description: "Star: every replica follows the master. Chain: each replica follows the one before it, so the master feeds a single replica. Tree: each node feeds up to maxFanOut replicas. Can be changed at any time; nodes are pointed anew without a restart."
                     enum:
                     - Chain
                     - Star
+                    - Tree
                     type: string
+                  zoneSpread:
+                    description: "Spreads the nodes evenly over zones. Preferred: where that is possible. Required: a pod waits rather than make the spread uneven. A change is a rolling update."
+                    enum:
+                    - Preferred
+                    - Required
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .maxFanOut
+                  message: only a Tree has a maxFanOut
+                  rule: '!has(self.maxFanOut) || self.type == ''Tree'''
+              update:
+                default:
+                  master: Automatic
+                  stabilizationSeconds: 1
+                description: The pace of a rolling update.
+                properties:
+                  master:
+                    default: Automatic
+                    description: "Automatic: the master hands over and is replaced once the replicas are. Supervised: that step waits until the annotation redisreplicaset.io/approve-master-update names status.revision."
+                    enum:
+                    - Automatic
+                    - Supervised
+                    type: string
+                  maxLagBytes:
+                    description: "No node is replaced while another one is further behind the master than this. Default: being synced is enough."
+                    format: int32
+                    maximum: 1073741824
+                    minimum: 0
+                    type: integer
+                  stabilizationSeconds:
+                    default: 1
+                    description: How long all other nodes must have been ready before the next one is replaced.
+                    format: int32
+                    maximum: 3600
+                    minimum: 1
+                    type: integer
                 type: object
             type: object
             x-kubernetes-validations:
@@ -900,6 +1096,18 @@ spec:
             - fieldPath: .podAnnotations
               message: "every key has the syntax of an annotation's, and none belongs to the operator"
               rule: "!has(self.podAnnotations) || self.podAnnotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+            - fieldPath: .hibernated
+              message: hibernation needs persistence.enabled
+              rule: '!self.hibernated || self.persistence.enabled'
+            - fieldPath: .hibernated
+              message: "hibernation needs the default of shutdown-on-sigterm, which saves"
+              rule: '!self.hibernated || !has(self.config) || !(''shutdown-on-sigterm'' in self.config)'
+            - fieldPath: .replicas
+              message: "a hibernated set needs its voters to wake up: scale it down afterwards"
+              rule: '!oldSelf.hibernated || self.replicas >= oldSelf.replicas'
+            - fieldPath: .podDisruptionBudget.maxUnavailable
+              message: "is 1, or leaves a majority of the replicas"
+              rule: self.podDisruptionBudget.maxUnavailable == 1 || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas
             - fieldPath: ".config['aclfile']"
               message: belongs to the operator
               rule: '!has(self.config) || !(''aclfile'' in self.config)'
@@ -1056,6 +1264,7 @@ spec:
                       - QuorumMet
                       - Ready
                       - ReplicationHealthy
+                      - StorageReady
                       type: string
                   required:
                   - lastTransitionTime
@@ -1344,6 +1553,8 @@ spec:
                 - Creating
                 - Degraded
                 - FailingOver
+                - Hibernated
+                - Hibernating
                 - Invalid
                 - Paused
                 - Running

@@ -2,7 +2,7 @@
 What the operator may do where it looks after sets. One list, for the ClusterRole and for each Role.
 
 Of a set it changes the status, and takes annotations away that were commands; it reads a Secret by its name and lists
-none; it deletes pods and volumes, and leaves the rest to the garbage collector; it runs nothing in a pod.
+none; it deletes pods, volumes, and a budget or policy that is switched off; it runs nothing in a pod.
 */}}
 {{- define "rrs.rules" -}}
 - apiGroups: [redisreplicaset.io]
@@ -27,7 +27,10 @@ none; it deletes pods and volumes, and leaves the rest to the garbage collector;
   verbs: [create, get, list, update, watch]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
-  verbs: [create, get, list, patch, watch]
+  verbs: [create, delete, get, list, patch, watch]
+- apiGroups: [networking.k8s.io]
+  resources: [networkpolicies]
+  verbs: [create, delete, get, list, patch, watch]
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get]

@@ -1,5 +1,7 @@
 # Changes of an accepted spec, `from` one `to` another. Without a `field` the change must be accepted; with one it must be
 # refused, and name it.
+- {case: waking up, from: {hibernated: true, persistence: {enabled: true, size: 1Gi}}, to: {persistence: {enabled: true, size: 1Gi}}}
+- {case: fewer nodes while asleep, field: spec.replicas, from: {hibernated: true, persistence: {enabled: true, size: 1Gi}}, to: {replicas: 1, persistence: {enabled: true, size: 1Gi}}}
 - {case: up, from: {replicas: 3}, to: {replicas: 5}}
 - {case: down, from: {replicas: 5}, to: {replicas: 3}}
 - {case: down to two under Quorum, field: spec.durability, from: {durability: Quorum}, to: {replicas: 2, durability: Quorum}}

@@ -56,6 +56,33 @@
 - {case: a pod label of ours, field: spec.podLabels, spec: {podLabels: {redisreplicaset.io/role: master}}}
 - {case: a pod annotation of ours, field: spec.podAnnotations, spec: {podAnnotations: {redisreplicaset.io/x: y}}}
 - {case: no grace, field: spec.terminationGracePeriodSeconds, spec: {terminationGracePeriodSeconds: 0}}
+- {case: a fan-out of nothing, field: spec.topology.maxFanOut, spec: {topology: {type: Tree, maxFanOut: 0}}}
+- {case: a fan-out too wide, field: spec.topology.maxFanOut, spec: {topology: {type: Tree, maxFanOut: 9}}}
+- {case: a fan-out for a star, field: spec.topology.maxFanOut, spec: {topology: {maxFanOut: 2}}}
+- {case: a spread that is none, field: spec.topology.zoneSpread, spec: {topology: {zoneSpread: Always}}}
+- {case: an update mode that is none, field: spec.update.master, spec: {update: {master: Manual}}}
+- {case: no stabilization, field: spec.update.stabilizationSeconds, spec: {update: {stabilizationSeconds: 0}}}
+- {case: stabilization too long, field: spec.update.stabilizationSeconds, spec: {update: {stabilizationSeconds: 3601}}}
+- {case: a lag below nothing, field: spec.update.maxLagBytes, spec: {update: {maxLagBytes: -1}}}
+- {case: a lag with a unit, field: spec.update.maxLagBytes, spec: {update: {maxLagBytes: 1Mi}}}
+- {case: a Service type that leads to no pod, field: spec.services.type, spec: {services: {type: ExternalName}}}
+- {case: a distribution that is none, field: spec.services.trafficDistribution, spec: {services: {trafficDistribution: Far}}}
+- {case: a Service annotation of ours, field: spec.services.annotations, spec: {services: {annotations: {redisreplicaset.io/applied: x}}}}
+- {case: a namespace that is none, field: spec.networkPolicy.clientNamespaces, spec: {networkPolicy: {clientNamespaces: [a.b]}}}
+- {case: a client label that is none, field: spec.networkPolicy.clientPodLabels, spec: {networkPolicy: {clientPodLabels: {app: two words}}}}
+- {case: a range without a length, field: spec.networkPolicy.clientCidrs, spec: {networkPolicy: {clientCidrs: [10.0.0.0]}}}
+- {case: a range beyond the addresses, field: spec.networkPolicy.clientCidrs, spec: {networkPolicy: {clientCidrs: [10.0.256.0/24]}}}
+- {case: a budget that blocks every drain, field: spec.podDisruptionBudget.maxUnavailable, spec: {podDisruptionBudget: {maxUnavailable: 0}}}
+- {case: a budget that gives the majority away, field: spec.podDisruptionBudget.maxUnavailable, spec: {podDisruptionBudget: {maxUnavailable: 2}}}
+- {case: a priority class in capitals, field: spec.podTemplate.priorityClassName, spec: {podTemplate: {priorityClassName: High}}}
+- {case: an empty runtime class, field: spec.podTemplate.runtimeClassName, spec: {podTemplate: {runtimeClassName: ""}}}
+- {case: a scheduler of two words, field: spec.podTemplate.schedulerName, spec: {podTemplate: {schedulerName: my own}}}
+- {case: a pull Secret that is none, field: spec.podTemplate.imagePullSecrets, spec: {podTemplate: {imagePullSecrets: [a_b]}}}
+- {case: growth without volumes, field: spec.persistence.autoGrow, spec: {persistence: {autoGrow: {maxSize: 1Gi}}}}
+- {case: growth without a limit, field: spec.persistence.autoGrow.maxSize, spec: {persistence: {enabled: true, size: 2Gi, autoGrow: {}}}}
+- {case: growth to less than the size, field: spec.persistence.autoGrow.maxSize, spec: {persistence: {enabled: true, size: 2Gi, autoGrow: {maxSize: 1Gi}}}}
+- {case: hibernation without volumes, field: spec.hibernated, spec: {hibernated: true}}
+- {case: hibernation without a save, field: spec.hibernated, spec: {hibernated: true, persistence: {enabled: true, size: 1Gi}, config: {shutdown-on-sigterm: nosave}}}
 - {case: a name that starts with a digit, field: metadata.name, name: 1cache, spec: {}}
 - {case: a name with a dot, field: metadata.name, name: my.cache, spec: {}}
 - {case: a name too long, field: metadata.name, name: a23456789012345678901234567890123456789012345678901, spec: {}}

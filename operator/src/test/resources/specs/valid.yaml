@@ -62,6 +62,8 @@
   spec: {terminationGracePeriodSeconds: 120}
 - case: null means left out
   spec: {replicas: null, persistence: null, image: null}
+- case: every override of the pods
+  spec: {podTemplate: {priorityClassName: high, runtimeClassName: gvisor, schedulerName: a.b, imagePullSecrets: [registry]}}
 - case: the longest name
   name: a2345678901234567890123456789012345678901234567890
   spec: {}

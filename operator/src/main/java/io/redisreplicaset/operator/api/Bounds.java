@@ -19,6 +19,15 @@ public final class Bounds {
     public static final int MIN_GRACE_SECONDS = 1;
     public static final int MAX_GRACE_SECONDS = 3_600;
 
+    public static final int MAX_FAN_OUT = MAX_REPLICAS - 1;
+    public static final int MAX_UNAVAILABLE = (MAX_REPLICAS - 1) / 2;
+    public static final int MAX_STABILIZATION_SECONDS = 3_600;
+    public static final int MAX_LAG_BYTES = 1 << 30;
+
+    public static final int LIST_ENTRIES = 16;
+    public static final int NAMESPACE_CHARS = 63;
+    public static final int CIDR_CHARS = 18;
+
     public static final int IMAGE_CHARS = 512;
     public static final int OBJECT_NAME_CHARS = 253;
     public static final int SECRET_KEY_CHARS = 253;

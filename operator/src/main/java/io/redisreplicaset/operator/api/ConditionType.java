@@ -24,6 +24,10 @@ public enum ConditionType {
     @JsonProperty("QuorumMet")
     QUORUM_MET("QuorumMet"),
 
+    /// Every volume has room, and the size that it should have. Only sets with volumes in a cluster have it.
+    @JsonProperty("StorageReady")
+    STORAGE_READY("StorageReady"),
+
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),

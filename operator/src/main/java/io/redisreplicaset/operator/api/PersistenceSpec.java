@@ -32,6 +32,15 @@ import org.jspecify.annotations.Nullable;
                 + " || quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0",
         fieldPath = ".size",
         message = "a volume can grow, not shrink")
+@ValidationRule(
+        value = "!has(self.autoGrow) || self.enabled",
+        fieldPath = ".autoGrow",
+        message = "autoGrow needs persistence.enabled")
+@ValidationRule(
+        value = "!has(self.autoGrow) || !has(self.size)"
+                + " || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0",
+        fieldPath = ".autoGrow.maxSize",
+        message = "maxSize is at least size")
 public record PersistenceSpec(
         @JsonPropertyDescription(
                 "Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and"
@@ -51,4 +60,9 @@ public record PersistenceSpec(
         @JsonPropertyDescription(
                 "What becomes of a volume when its node or the set is deleted: Retain keeps it, Delete removes it.")
         @Default("Retain")
-        ReclaimPolicy reclaimPolicy) {}
+        ReclaimPolicy reclaimPolicy,
+
+        @JsonPropertyDescription(
+                "Lets the volumes grow by half when one is 85 % full. Their StorageClass must allow" + " expansion.")
+        @Nullable
+        AutoGrowSpec autoGrow) {}

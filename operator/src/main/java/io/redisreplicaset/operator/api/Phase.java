@@ -31,6 +31,12 @@ public enum Phase {
     @JsonProperty("Paused")
     PAUSED("Paused"),
 
+    @JsonProperty("Hibernating")
+    HIBERNATING("Hibernating"),
+
+    @JsonProperty("Hibernated")
+    HIBERNATED("Hibernated"),
+
     @JsonProperty("Invalid")
     INVALID("Invalid");
 

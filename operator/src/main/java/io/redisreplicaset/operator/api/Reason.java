@@ -46,6 +46,12 @@ public enum Reason {
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
+    MASTER_UPDATE_WAITING(
+            "MasterUpdateWaiting", Severity.NORMAL, "The replicas are updated; the master waits for approval."),
+    HIBERNATING("Hibernating", Severity.NORMAL, "The nodes save and end, the master first; their volumes stay."),
+    GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
+    DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
+    VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A volume was asked to grow; the others wait for it."),
     PAUSED("Paused", Severity.NORMAL, "The operator leaves this set alone."),
     RESUMED("Resumed", Severity.NORMAL, "The operator takes care of this set again."),
     RECONCILE_FAILED("ReconcileFailed", Severity.WARNING, "The operator could not do what it wanted; it tries again.");

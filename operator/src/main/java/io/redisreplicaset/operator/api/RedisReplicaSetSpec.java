@@ -61,6 +61,23 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.podAnnotations) || self.podAnnotations.all(k, " + LabelSyntax.USER_KEY_CEL + ")",
         fieldPath = ".podAnnotations",
         message = "every key has the syntax of an annotation's, and none belongs to the operator")
+@ValidationRule(
+        value = "!self.hibernated || self.persistence.enabled",
+        fieldPath = ".hibernated",
+        message = "hibernation needs persistence.enabled")
+@ValidationRule(
+        value = "!self.hibernated || !has(self.config) || !('shutdown-on-sigterm' in self.config)",
+        fieldPath = ".hibernated",
+        message = "hibernation needs the default of shutdown-on-sigterm, which saves")
+@ValidationRule(
+        value = "!oldSelf.hibernated || self.replicas >= oldSelf.replicas",
+        fieldPath = ".replicas",
+        message = "a hibernated set needs its voters to wake up: scale it down afterwards")
+@ValidationRule(
+        value = "self.podDisruptionBudget.maxUnavailable == 1"
+                + " || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas",
+        fieldPath = ".podDisruptionBudget.maxUnavailable",
+        message = "is 1, or leaves a majority of the replicas")
 public record RedisReplicaSetSpec(
         @JsonPropertyDescription("Number of data nodes, the master included. `kubectl scale` changes it.")
         @Default("3")
@@ -138,6 +155,26 @@ public record RedisReplicaSetSpec(
                 "When true the operator leaves the set alone: no failover, no repair, no change of any kind.")
         @Default("false")
         boolean paused,
+
+        @JsonPropertyDescription("When true all nodes save and end, the master first; volumes, Services and Secrets"
+                + " stay. False brings the set back with its data. Needs persistence.")
+        @Default("false")
+        boolean hibernated,
+
+        @JsonPropertyDescription("The pace of a rolling update.") @Default("{}")
+        UpdateSpec update,
+
+        @JsonPropertyDescription("The Services of clients, <set> and <set>-ro.") @Default("{}")
+        ServicesSpec services,
+
+        @JsonPropertyDescription("Who may connect to the nodes.") @Default("{}")
+        IngressSpec networkPolicy,
+
+        @JsonPropertyDescription("How many nodes may be evicted at a time.") @Default("{}")
+        DisruptionBudgetSpec podDisruptionBudget,
+
+        @JsonPropertyDescription("Further fields of the pods. A change is a rolling update.") @Nullable
+        PodOverrides podTemplate,
 
         @JsonIgnore List<Problem> unreadable) {
 

@@ -31,6 +31,11 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
               "failover": {"enabled": true, "detectionTimeoutMillis": 2000},
               "persistence": {"enabled": false, "reclaimPolicy": "Retain"},
               "terminationGracePeriodSeconds": 30,
+              "hibernated": false,
+              "update": {"master": "Automatic", "stabilizationSeconds": 1},
+              "services": {"type": "ClusterIP"},
+              "networkPolicy": {"enabled": false},
+              "podDisruptionBudget": {"enabled": true, "maxUnavailable": 1},
               "paused": false
             }
             """;
@@ -114,6 +119,12 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
                 d.podAnnotations(),
                 d.terminationGracePeriodSeconds(),
                 d.paused(),
+                d.hibernated(),
+                d.update(),
+                d.services(),
+                d.networkPolicy(),
+                d.podDisruptionBudget(),
+                d.podTemplate(),
                 List.of(problem));
     }
 

@@ -43,6 +43,7 @@ public final class SpecRules {
         rules.resources(spec.resources());
         rules.scheduling(spec);
         rules.podMetadata(spec);
+        new UpkeepRules(rules).check(spec);
         if (old != null && old.unreadable().isEmpty()) {
             rules.changes(spec, old);
         }
@@ -192,6 +193,12 @@ public final class SpecRules {
     }
 
     private void changes(RedisReplicaSetSpec spec, RedisReplicaSetSpec old) {
+        if (old.hibernated() && spec.replicas() < old.replicas()) {
+            problem(
+                    "spec.replicas",
+                    old.replicas() + " or more until the set is awake",
+                    String.valueOf(spec.replicas()));
+        }
         PersistenceSpec now = spec.persistence();
         PersistenceSpec before = old.persistence();
         if (now.enabled() != before.enabled()) {
@@ -213,35 +220,35 @@ public final class SpecRules {
         }
     }
 
-    private static @Nullable BigDecimal amount(@Nullable Quantity size) {
+    static @Nullable BigDecimal amount(@Nullable Quantity size) {
         return size == null || !QuantitySyntax.isQuantity(size) ? null : size.getNumericalAmount();
     }
 
     /// As Kubernetes writes the path of a map's entry.
-    private static String entry(String map, String key) {
+    static String entry(String map, String key) {
         return map + "[" + key + "]";
     }
 
-    private void range(String field, int value, int min, int max) {
+    void range(String field, int value, int min, int max) {
         if (value < min || value > max) {
             problem(field, min + " to " + max, String.valueOf(value));
         }
     }
 
     /// Null is "left out", which is always allowed here.
-    private void length(String field, @Nullable String value, int maxChars) {
+    void length(String field, @Nullable String value, int maxChars) {
         if (value != null && (value.isEmpty() || value.length() > maxChars)) {
             problem(field, "1 to " + maxChars + " characters", value.length() + " characters");
         }
     }
 
-    private void entries(String field, Map<String, ?> map, int max) {
+    void entries(String field, Map<String, ?> map, int max) {
         if (map.size() > max) {
             problem(field, "at most " + max + " entries", String.valueOf(map.size()));
         }
     }
 
-    private void problem(String field, String wanted, String got) {
+    void problem(String field, String wanted, String got) {
         problems.add(new Problem(field, wanted, got));
     }
 }

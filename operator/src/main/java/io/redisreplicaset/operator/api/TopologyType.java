@@ -10,5 +10,9 @@ public enum TopologyType {
 
     /// Each replica follows the one before it, the first follows the master.
     @JsonProperty("Chain")
-    CHAIN
+    CHAIN,
+
+    /// Each node feeds up to `maxFanOut` replicas, level by level.
+    @JsonProperty("Tree")
+    TREE
 }

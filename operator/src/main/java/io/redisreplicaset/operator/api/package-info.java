@@ -19,7 +19,12 @@
 /// | [AuthSpec], [PersistenceSpec], [ResourcesSpec] | `spec.auth`, `spec.persistence`, `spec.resources` |
 /// | [FailoverSpec], [TopologySpec] | `spec.failover`, `spec.topology` |
 /// | [Durability], [Isolation] | when a client hears OK; what a master does that hears no majority |
-/// | [TopologyType] | who replicates from whom |
+/// | [TopologyType], [ZoneSpread] | who replicates from whom; how nodes are spread over zones |
+/// | [UpdateSpec], [MasterUpdate] | `spec.update`; whether the master's turn waits for a person |
+/// | [ServicesSpec], [ServiceType], [TrafficDistribution] | `spec.services` and its words |
+/// | [IngressSpec], [DisruptionBudgetSpec] | `spec.networkPolicy`, `spec.podDisruptionBudget` |
+/// | [PodOverrides], [AutoGrowSpec] | `spec.podTemplate`, `spec.persistence.autoGrow` |
+/// | `UpkeepRules`, `NameSyntax` | the rules of those fields; what names of other objects look like |
 /// | [ReclaimPolicy], [ImagePullPolicy] | what becomes of volumes; when an image is pulled |
 /// | [Phase], [Reason] | one word for the whole set; why something was done or is as it is |
 /// | [SetCondition] | one entry of `status.conditions` |

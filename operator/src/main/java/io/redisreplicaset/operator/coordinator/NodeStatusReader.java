@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.PeerReport;
 import java.util.ArrayList;
@@ -62,7 +63,10 @@ final class NodeStatusReader {
                         map.flag("writesOpen", false), map.flag("paused", false), map.whole("committedEpoch", 0)),
                 link(map),
                 new NodeStatus.Disk(
-                        map.flag("canPromise", true), map.text("diskError", ""), map.flag("awaitsDisk", false)),
+                        map.flag("canPromise", true),
+                        map.text("diskError", ""),
+                        map.flag("awaitsDisk", false),
+                        new DiskSpace(map.whole("diskBytes", 0), Math.clamp(map.whole("diskUsedPercent", 0), 0, 100))),
                 map.flag("shuttingDown", false),
                 (int) map.whole("priority", DEFAULT_PRIORITY),
                 map.has("peers") ? peers(map) : List.of());

@@ -34,6 +34,7 @@ final class RepeatedEvents {
             Reason.NODE_RESYNCING,
             Reason.DATA_LOSS_RISK,
             Reason.ROLLING_UPDATE_HALTED,
+            Reason.MASTER_UPDATE_WAITING,
             Reason.RECONCILE_FAILED);
 
     /// While nodes start and get to know one another, things look worse than they are; that is no news. A suspicion

@@ -96,7 +96,8 @@ public final class MasterSlice {
 
     /// Conditions do not count: a change of theirs alone would only keep the proxies busy when the next master comes.
     private static boolean isLedTo(EndpointSlice slice, Pod pod) {
-        return slice.getEndpoints().size() == 1
+        return slice.getEndpoints() != null
+                && slice.getEndpoints().size() == 1
                 && slice.getEndpoints()
                         .getFirst()
                         .getAddresses()

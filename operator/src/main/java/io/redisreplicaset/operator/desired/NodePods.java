@@ -13,8 +13,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.PodOverrides;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.ZoneSpread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ public final class NodePods {
     static final long USER = 10_001;
 
     private static final String HOST_TOPOLOGY = "kubernetes.io/hostname";
+    private static final String ZONE_TOPOLOGY = "topology.kubernetes.io/zone";
 
     private NodePods() {}
 
@@ -73,9 +76,38 @@ public final class NodePods {
                         tmp(),
                         secret(NodeContainer.PASSWORD_VOLUME, NodeSecret.reference(set)),
                         secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)));
-        return spec.affinity() != null
-                ? builder.withAffinity(spec.affinity()).build()
-                : builder.withTopologySpreadConstraints(overHosts(name)).build();
+        if (spec.affinity() != null) {
+            builder.withAffinity(spec.affinity());
+        } else {
+            builder.addToTopologySpreadConstraints(overHosts(name));
+        }
+        if (spec.topology().zoneSpread() != null) {
+            builder.addToTopologySpreadConstraints(
+                    overZones(name, spec.topology().zoneSpread()));
+        }
+        if (spec.podTemplate() != null) {
+            override(builder, spec.podTemplate());
+        }
+        return builder.build();
+    }
+
+    private static void override(PodSpecBuilder pod, PodOverrides overrides) {
+        pod.withPriorityClassName(overrides.priorityClassName())
+                .withRuntimeClassName(overrides.runtimeClassName())
+                .withSchedulerName(overrides.schedulerName());
+        overrides.imagePullSecrets().forEach(pod::addNewImagePullSecret);
+    }
+
+    private static TopologySpreadConstraint overZones(String set, ZoneSpread spread) {
+        String otherwise = switch (spread) {
+            case PREFERRED -> "ScheduleAnyway";
+            case REQUIRED -> "DoNotSchedule";
+        };
+        return overHosts(set)
+                .edit()
+                .withTopologyKey(ZONE_TOPOLOGY)
+                .withWhenUnsatisfiable(otherwise)
+                .build();
     }
 
     private static PodSecurityContext security() {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.TrafficDistribution;
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +28,13 @@ public final class NodeServices {
     /// Leads to replicas that are synced: one that is not is not ready.
     static Service replicas(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
-        return service(set, Names.replicaService(name), Labels.selector(name, NodeRole.REPLICA), NodePorts.REDIS_NAME);
+        Service service =
+                service(set, Names.replicaService(name), Labels.selector(name, NodeRole.REPLICA), NodePorts.REDIS_NAME);
+        TrafficDistribution distribution = set.getSpec().services().trafficDistribution();
+        if (distribution != null) {
+            service.getSpec().setTrafficDistribution(distribution.word());
+        }
+        return service;
     }
 
     /// Gives each node a DNS name, from its start on: nodes look for one another before any of them is ready.
@@ -66,9 +73,10 @@ public final class NodeServices {
         return new ServiceBuilder()
                 .withMetadata(
                         Metadata.owned(set, name, Labels.ofSet(set.getMetadata().getName()))
+                                .withAnnotations(set.getSpec().services().annotations())
                                 .build())
                 .withNewSpec()
-                .withType("ClusterIP")
+                .withType(set.getSpec().services().type().word())
                 .withSelector(selector)
                 .withPorts(port(NodePorts.REDIS_NAME, NodePorts.REDIS, target))
                 .endSpec()

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ResourcesSpec;
+import io.redisreplicaset.operator.api.ZoneSpread;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -63,6 +64,10 @@ public final class PodRevision {
         spec.nodeSelector().forEach((key, value) -> fields.put("nodeSelector/" + key, value));
         put(fields, "tolerations", spec.tolerations().isEmpty() ? null : json(spec.tolerations()));
         put(fields, "affinity", spec.affinity() == null ? null : json(spec.affinity()));
+        ZoneSpread zones = spec.topology().zoneSpread();
+        put(fields, "zoneSpread", zones == null ? null : json(zones));
+        String overrides = spec.podTemplate() == null ? "{}" : json(spec.podTemplate());
+        put(fields, "podTemplate", overrides.equals("{}") ? null : overrides);
         StringBuilder text = new StringBuilder();
         fields.forEach((name, value) -> text.append(name)
                 .append(' ')

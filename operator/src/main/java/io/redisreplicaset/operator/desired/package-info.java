@@ -12,6 +12,7 @@
 /// | [NodeSecret] | Secret `<set>-auth`, where the user named none |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
+/// | [IngressPolicy] | NetworkPolicy `<set>`, where the spec asks for one |
 ///
 /// The node gets its password in a file, mounted from the Secret and named by `RRS_NODE_PASSWORD_FILE`: no argument, no
 /// variable and no second Secret holds it.
@@ -23,6 +24,7 @@
 /// | `UserMetadata` | which labels and annotations of a pod came from the spec |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the one container of a pod; its image; where it listens |
 /// | `NodeMemory`, `NodeProbes` | how a node's process divides its memory; how the kubelet asks after it |
+/// | [GracePeriod] | whether a node has the time for its last save |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

@@ -30,6 +30,11 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                     new Voter(status.nodeId(), node.name()), status, node.deleting() || status.shuttingDown());
         }
 
+        /// A node that the user has fenced would be relieved at once, as one that is leaving.
+        Candidate under(SetIntent intent) {
+            return new Candidate(voter, status, isLeaving || intent.fences(voter.name()));
+        }
+
         /// Where its data began; one without a history begins it with the epoch of the attempt.
         long rootEpoch(SetRecord record) {
             return status.rootEpoch() > 0

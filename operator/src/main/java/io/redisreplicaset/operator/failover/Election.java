@@ -133,7 +133,9 @@ final class Election {
         for (ObservedNode node : electorate().stream().filter(isCounted).toList()) {
             Optional<NodeStatus> status =
                     mustBeFresh ? view.fresh(node) : node.status().known();
-            status.filter(hasPromised).ifPresent(known -> promisers.put(known.nodeId(), Candidate.of(node, known)));
+            status.filter(hasPromised)
+                    .ifPresent(known -> promisers.put(
+                            known.nodeId(), Candidate.of(node, known).under(view.intent())));
         }
         return promisers;
     }

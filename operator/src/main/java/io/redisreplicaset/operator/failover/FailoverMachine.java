@@ -33,7 +33,9 @@ public final class FailoverMachine {
         FailoverStep step = view.record()
                 .attempt()
                 .map(open -> duringAttempt(view, open, memory))
-                .orElseGet(() -> new AtRest(view, memory).step());
+                .orElseGet(() -> view.intent().upkeep().hibernated()
+                        ? Hibernation.step(view, memory)
+                        : new AtRest(view, memory).step());
         return SafetyRules.checked(view, step);
     }
 

@@ -69,9 +69,11 @@ final class SafetyRules {
     }
 
     private static void checkDeparture(ClusterView view, Action.DeleteNode delete, FailoverStep step) {
+        boolean goesToSleep =
+                view.intent().upkeep().hibernated() && view.intent().persistent();
         boolean isOnlyNode = view.intent().replicas() == 1 && view.intent().persistent();
         require(
-                !view.record().isMaster(delete.node()) || isOnlyNode,
+                !view.record().isMaster(delete.node()) || isOnlyNode || goesToSleep,
                 "the master is not deleted while it is one",
                 step);
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);

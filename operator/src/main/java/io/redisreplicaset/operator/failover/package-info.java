@@ -23,7 +23,7 @@
 /// record and the nodes, and finishes what is promoted or takes a later epoch.
 ///
 /// - [FailoverMachine]: the entrance. [FailoverStep]: one decision. [CoordinatorMemory]: what is kept between two.
-/// - [AtRest], [OpenAttempt], [PausedMaster], [Completion], [Adoption]: one state each.
+/// - [AtRest], [OpenAttempt], [PausedMaster], [Completion], [Adoption], [Hibernation]: one state each.
 /// - [MasterHealth]: who is dead. [Election], [ElectionRule], [CandidateOrder]: who is next. [ElectionResult]: how an
 ///   election stands.
 /// - [FirstStart]: an election without voters. [LatestMarker]: who votes where the record was lost. [LostDisks]: when a

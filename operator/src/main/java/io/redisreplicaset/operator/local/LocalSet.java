@@ -190,7 +190,8 @@ final class LocalSet implements SetRuntime {
                 intent.revision(),
                 intent.switchoverTo(),
                 intent.allowDataLoss(),
-                intent.hasOwnConfig());
+                intent.hasOwnConfig(),
+                intent.upkeep());
     }
 
     @Override

@@ -5,20 +5,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.DisruptionBudget;
+import io.redisreplicaset.operator.desired.IngressPolicy;
 import io.redisreplicaset.operator.desired.NodeAccount;
 import io.redisreplicaset.operator.desired.NodeServices;
+import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/// The objects of a set that are the same for as long as its spec is: Services, account, budget.
+/// The objects of a set that are the same for as long as its spec is: Services, account, budget, policy.
 ///
 /// Applied server-side under the operator's own field manager, so that what others add stays; and only where
 /// [ObjectDrift] says so, so that a set at rest causes no write. An object of that name that is somebody else's is
@@ -28,6 +36,9 @@ final class ChildObjects {
 
     /// Remembers on the object what was applied to it.
     static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
+
+    /// Bad Request, Forbidden, Unprocessable: asking again at once would not help.
+    private static final Set<Integer> LASTING_REFUSALS = Set.of(400, 403, 422);
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -41,12 +52,48 @@ final class ChildObjects {
         this.metrics = metrics;
     }
 
+    /// @return a sentence for each object that the API server refused
     /// @throws IllegalStateException an object of such a name is not this set's
-    void apply(RedisReplicaSet set) {
+    List<String> apply(RedisReplicaSet set) {
         String uid = set.getMetadata().getUid();
         apply(NodeAccount.account(set), sources.accounts, uid);
-        NodeServices.all(set).forEach(service -> apply(service, sources.services, uid));
-        apply(DisruptionBudget.budget(set), sources.budgets, uid);
+        List<String> refusals = new ArrayList<>();
+        for (Service service : NodeServices.all(set)) {
+            keep(true, service, sources.services, uid).ifPresent(refusals::add);
+        }
+        keep(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, uid)
+                .ifPresent(refusals::add);
+        NetworkPolicy policy = IngressPolicy.policy(set, Optional.ofNullable(client.getNamespace()));
+        try {
+            keep(set.getSpec().networkPolicy().enabled(), policy, sources.policies, uid)
+                    .ifPresent(refusals::add);
+        } catch (IllegalStateException foreign) {
+            // A set that runs may well have a hand-made policy of its own name.
+            refusals.add(PlainReason.of(foreign));
+        }
+        return refusals;
+    }
+
+    /// Applies or removes an object. A refusal, by a quota on load balancers for one, must not stop failovers.
+    private <T extends HasMetadata> Optional<String> keep(
+            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {
+        try {
+            if (isWanted) {
+                apply(object, cache, setUid);
+            } else if (cache.get(ResourceID.fromResource(object))
+                    .filter(present -> present.hasOwnerReferenceFor(setUid))
+                    .isPresent()) {
+                client.resource(object).delete();
+                metrics.wrote(object.getKind().toLowerCase(Locale.ROOT));
+            }
+            return Optional.empty();
+        } catch (KubernetesClientException refused) {
+            if (!LASTING_REFUSALS.contains(refused.getCode())) {
+                throw refused;
+            }
+            return Optional.of(
+                    object.getKind() + " " + object.getMetadata().getName() + ": " + PlainReason.of(refused));
+        }
     }
 
     private <T extends HasMetadata> void apply(T wanted, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {

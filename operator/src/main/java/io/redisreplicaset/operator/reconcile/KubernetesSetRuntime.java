@@ -38,6 +38,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetReference reference;
     private final Cluster cluster;
     private final SetStore store;
+    private final VolumeCare volumes;
     private final SetPassword password;
     private final Commands commands;
 
@@ -50,6 +51,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetPassword password, Commands commands) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
+        this.volumes = new VolumeCare(cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.password = password;
         this.commands = commands;
@@ -60,6 +62,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The spec and the annotations from now on.
     void accept(RedisReplicaSet set) {
         wanted = set;
+    }
+
+    VolumeCare volumes() {
+        return volumes;
     }
 
     RedisReplicaSet wanted() {
@@ -196,6 +202,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .toBuilder()
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
+            status = volumes.see(judged, view, status);
             if (status.equals(stored.getStatus())) {
                 break;
             }

@@ -68,6 +68,17 @@ final class MasterSlices {
                         + " times while it was written");
     }
 
+    /// Empties a slice whose pod is gone and gets no successor: the address will be given to a stranger's pod.
+    void forgetGoneMaster(RedisReplicaSet set, List<Pod> pods) {
+        Optional<EndpointSlice> stale = cache.get(id(set))
+                .filter(slice -> slice.hasOwnerReferenceFor(set.getMetadata().getUid()))
+                .filter(slice ->
+                        slice.getEndpoints() != null && !slice.getEndpoints().isEmpty())
+                .filter(slice -> MasterSlice.leadsTo(slice, pods).isEmpty());
+        // After a conflict the informer brings the newer slice, and with it another pass.
+        stale.ifPresent(slice -> write(slice.edit().withEndpoints(List.of()).build(), stale));
+    }
+
     /// @return whether it was written; if not, it is not as it was thought to be
     private boolean write(EndpointSlice wanted, Optional<EndpointSlice> present) {
         ResourceID id = ResourceID.fromResource(wanted);

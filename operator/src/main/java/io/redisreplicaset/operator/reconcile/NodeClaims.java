@@ -15,10 +15,14 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.DiskSpace;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,14 +109,49 @@ final class NodeClaims {
                     .stream()
                     .boxed()
                     .flatMap(ordinal -> NodeVolumes.claim(set, ordinal).stream())
-                    .forEach(wanted -> tend(set, wanted, claim));
+                    .forEach(wanted -> change(set, claim, difference(wanted, claim)));
         }
     }
 
-    private void tend(RedisReplicaSet set, PersistentVolumeClaim wanted, PersistentVolumeClaim actual) {
-        Map<String, Object> patch = difference(wanted, actual);
+    /// The volumes of the wanted nodes. A claim that is not bound yet has no size, and can't be given another.
+    List<VolumePlan.Volume> volumes(RedisReplicaSet set, ClusterView view) {
+        List<VolumePlan.Volume> volumes = new ArrayList<>();
+        for (int ordinal = 0; ordinal < set.getSpec().replicas(); ordinal++) {
+            String node = view.intent().name(ordinal);
+            NodeVolumes.claim(set, ordinal)
+                    .flatMap(this::cached)
+                    .filter(claim -> claim.getStatus() != null
+                            && "Bound".equals(claim.getStatus().getPhase()))
+                    .ifPresent(claim -> volumes.add(new VolumePlan.Volume(
+                            claim.getMetadata().getName(),
+                            view.record().isMaster(node),
+                            bytes(claim.getSpec().getResources().getRequests()),
+                            bytes(claim.getStatus().getCapacity()),
+                            view.fresh(node)
+                                    .map(status -> status.disk().space())
+                                    .orElse(DiskSpace.UNKNOWN))));
+        }
+        return volumes;
+    }
+
+    private static long bytes(Map<String, Quantity> amounts) {
+        return VolumePlan.bytes(amounts.get(STORAGE));
+    }
+
+    void grow(RedisReplicaSet set, VolumePlan.Growth growth) {
+        Map<String, Object> patch =
+                Map.of("spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
+        Optional<PersistentVolumeClaim> claim = sources.claims.get(
+                new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
+        if (claim.isPresent() && change(set, claim.get(), patch)) {
+            events.tell(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " grows to " + growth.size());
+        }
+    }
+
+    /// @return whether the claim was changed
+    private boolean change(RedisReplicaSet set, PersistentVolumeClaim actual, Map<String, Object> patch) {
         if (patch.isEmpty() || actual.getMetadata().getDeletionTimestamp() != null) {
-            return;
+            return false;
         }
         try {
             PersistentVolumeClaim patched = client.resource(actual)
@@ -121,6 +160,7 @@ final class NodeClaims {
                             client.getKubernetesSerialization().asJson(patch));
             metrics.wrote("persistentvolumeclaim");
             sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
+            return true;
         } catch (KubernetesClientException refused) {
             // A storage class that cannot grow must not keep the set from being looked after.
             String name = actual.getMetadata().getName();
@@ -128,17 +168,13 @@ final class NodeClaims {
                     SetReference.of(set),
                     Reason.RECONCILE_FAILED,
                     "Claim " + name + " cannot be changed: " + PlainReason.of(refused));
+            return false;
         }
     }
 
-    /// What to merge into a claim; empty where nothing differs. A size is never made smaller.
+    /// What to merge into a claim; empty where nothing differs. Sizes are left to [VolumePlan].
     static Map<String, Object> difference(PersistentVolumeClaim wanted, PersistentVolumeClaim actual) {
         Map<String, Object> patch = new LinkedHashMap<>();
-        Quantity size = wanted.getSpec().getResources().getRequests().get(STORAGE);
-        Quantity before = actual.getSpec().getResources().getRequests().get(STORAGE);
-        if (size != null && before != null && size.getNumericalAmount().compareTo(before.getNumericalAmount()) > 0) {
-            patch.put("spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, size.toString()))));
-        }
         List<OwnerReference> owners = wanted.getMetadata().getOwnerReferences();
         boolean sameOwners =
                 Objects.equals(uids(owners), uids(actual.getMetadata().getOwnerReferences()));

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -35,6 +36,7 @@ final class SetEventSources {
     final InformerEventSource<Service, RedisReplicaSet> services;
     final InformerEventSource<ServiceAccount, RedisReplicaSet> accounts;
     final InformerEventSource<PodDisruptionBudget, RedisReplicaSet> budgets;
+    final InformerEventSource<NetworkPolicy, RedisReplicaSet> policies;
     final InformerEventSource<EndpointSlice, RedisReplicaSet> slices;
     final InformerEventSource<PersistentVolumeClaim, RedisReplicaSet> claims;
 
@@ -47,12 +49,13 @@ final class SetEventSources {
         services = new InformerEventSource<>(configuration(Service.class, "services"), context);
         accounts = new InformerEventSource<>(configuration(ServiceAccount.class, "service-accounts"), context);
         budgets = new InformerEventSource<>(configuration(PodDisruptionBudget.class, "disruption-budgets"), context);
+        policies = new InformerEventSource<>(configuration(NetworkPolicy.class, "network-policies"), context);
         claims = new InformerEventSource<>(configuration(PersistentVolumeClaim.class, "claims"), context);
         slices = new InformerEventSource<>(configuration(EndpointSlice.class, "endpoint-slices", OWN_SLICES), context);
     }
 
     List<EventSource<?, RedisReplicaSet>> all() {
-        return List.of(pods, services, accounts, budgets, claims, slices, nodes);
+        return List.of(pods, services, accounts, budgets, policies, claims, slices, nodes);
     }
 
     private static <T extends HasMetadata> InformerEventSourceConfiguration<T> configuration(

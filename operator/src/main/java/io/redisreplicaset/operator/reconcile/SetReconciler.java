@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecRules;
+import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -122,6 +123,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             refuse(watched, set, problems);
             return LONGEST_WAIT;
         }
+        if (!set.getSpec().equals(watched.lastAccepted())) {
+            GracePeriod.warning(set.getSpec())
+                    .ifPresent(warning -> events.tell(watched.reference(), Reason.GRACE_PERIOD_SHORT, warning));
+        }
         watched.accept(set);
         if (set.getSpec().paused()) {
             pause(watched, set);
@@ -146,7 +151,9 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         if (here.cluster().claims().inherit(set)) {
             return SHORTEST_WAIT;
         }
-        here.children().apply(set);
+        here.children()
+                .apply(set)
+                .forEach(refusal -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, refusal));
         watched.password()
                 .refresh(set)
                 .ifPresent(lacking -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, lacking));
@@ -157,6 +164,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         Instant next = watched.coordinator().settle();
         Instant now = steadyClock.instant();
         watched.commands().settle(set, watched.runtime().stored().getStatus(), now);
+        watched.runtime().volumes().grow(set);
+        if (set.getSpec().hibernated()) {
+            here.cluster().slices().forgetGoneMaster(set, here.cluster().pods().of(set));
+        }
         Duration wait = Duration.between(now, next);
         // The set runs, and takes the default image of this release from now on: the rolling update begins.
         boolean hasOtherImage = !image.equals(watched.runtime().image());

@@ -27,6 +27,7 @@
 /// | `SetPassword` | the Secret with the passwords |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |
+/// | `VolumeCare` | lets volumes grow, and tells when one is nearly full |
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |
 /// | `PodNodes`, `PodTrouble` | a pod as a node; why it does not run |
 /// | `PodCare` | what is done to pods without asking the failover machine |

@@ -189,8 +189,8 @@ public final class ConditionReport {
         Phase phase = step.phase();
         boolean holds = view.record().attempt().isPresent()
                 || switch (phase) {
-                    case CREATING, FAILING_OVER, SWITCHING_OVER, UPDATING, SCALING -> true;
-                    case RUNNING, DEGRADED, BLOCKED, PAUSED, INVALID -> false;
+                    case CREATING, FAILING_OVER, SWITCHING_OVER, UPDATING, SCALING, HIBERNATING -> true;
+                    case RUNNING, DEGRADED, BLOCKED, PAUSED, HIBERNATED, INVALID -> false;
                 };
         return condition(ConditionType.PROGRESSING, holds, holds ? phase.word() : "AtRest", step.phaseReason());
     }

@@ -39,7 +39,8 @@ public final class IntentReader {
                 revision,
                 annotation(set, SWITCHOVER_TO).filter(nodeNames(set)::contains),
                 allowedEpoch(set),
-                !spec.config().isEmpty());
+                !spec.config().isEmpty(),
+                UpkeepReader.upkeep(set, revision));
     }
 
     /// What is wrong with the annotations; such a command is as good as not given.
@@ -82,7 +83,7 @@ public final class IntentReader {
         }
     }
 
-    private static Optional<String> annotation(RedisReplicaSet set, String name) {
+    static Optional<String> annotation(RedisReplicaSet set, String name) {
         Map<String, String> annotations = set.getMetadata().getAnnotations();
         return annotations == null
                 ? Optional.empty()

@@ -31,7 +31,7 @@ public final class StatusReport {
         StatusBuilder builder = status.toBuilder()
                 .observedGeneration(generation)
                 .phase(step.phase())
-                .phaseReason(step.phaseReason() + troubles(view) + loading(view))
+                .phaseReason(step.phaseReason() + troubles(view) + loading(view) + fencing(view))
                 .replicas(nodes.size())
                 .readyReplicas((int) view.wantedNodes().stream()
                         .filter(ObservedNode::isReady)
@@ -99,5 +99,20 @@ public final class StatusReport {
                 node.revision(),
                 status.map(NodeStatus::nodeId).orElse(null),
                 status.map(NodeStatus::runId).orElse(null));
+    }
+
+    /// What came of each name in the annotation `fenced-nodes`.
+    private static String fencing(ClusterView view) {
+        return view.intent().upkeep().fencedNodes().stream()
+                .sorted()
+                .map(name -> "; " + fencing(view, name))
+                .collect(Collectors.joining());
+    }
+
+    private static String fencing(ClusterView view, String name) {
+        if (!view.intent().wants(name)) {
+            return "fenced-nodes: wanted a node of this set, got " + name;
+        }
+        return name + (view.record().isMaster(name) ? " is not fenced until another node takes over" : " is fenced");
     }
 }

@@ -60,7 +60,7 @@ public record NodeStatus(
     /// @param canPromise it takes a promise now, as a full one still does
     /// @param error what it refuses, in plain words; empty where all is well
     /// @param isAwaited with QuorumFsync: some of its writes are not fsynced, and do not count yet
-    public record Disk(boolean canPromise, String error, boolean isAwaited) {}
+    public record Disk(boolean canPromise, String error, boolean isAwaited, DiskSpace space) {}
 
     public NodeStatus {
         peers = List.copyOf(peers);

@@ -33,6 +33,10 @@ final class RollingUpdate {
         if (!updatingTo.equals(Optional.of(view.intent().revision()))) {
             return start(view, outdated.size());
         }
+        if (outdated.stream().allMatch(node -> view.intent().fences(node.name()))) {
+            String name = outdated.getFirst().name();
+            return saying(Reason.ROLLING_UPDATE_HALTED, name + " is not replaced while it is in fenced-nodes", name);
+        }
         return nextReplica(view).map(node -> replaceReplica(view, node)).orElseGet(() -> replaceMaster(view, master));
     }
 
@@ -40,6 +44,7 @@ final class RollingUpdate {
     static Optional<ObservedNode> nextReplica(ClusterView view) {
         return outdated(view).stream()
                 .filter(node -> !view.record().isMaster(node.name()))
+                .filter(node -> !view.intent().fences(node.name()))
                 .findFirst();
     }
 
@@ -113,10 +118,15 @@ final class RollingUpdate {
     }
 
     private static Plan replaceMaster(ClusterView view, ObservedNode master) {
+        boolean othersServe = view.intent().names().stream().allMatch(name -> serves(view, name));
+        if (!pace(view).masterIsApproved()) {
+            String how = master.name() + " waits for the annotation redisreplicaset.io/approve-master-update="
+                    + view.intent().revision();
+            return othersServe ? saying(Reason.MASTER_UPDATE_WAITING, how, master.name()) : waitOrHalt(view);
+        }
         if (view.intent().replicas() == 1) {
             return replaceOnlyNode(view, master);
         }
-        boolean othersServe = view.intent().names().stream().allMatch(name -> serves(view, name));
         if (!othersServe || SwitchoverTargets.best(view).isEmpty()) {
             return waitOrHalt(view);
         }
@@ -182,10 +192,11 @@ final class RollingUpdate {
         }
         boolean isStable = node.get()
                 .readySince()
-                .filter(since -> !since.plus(Deadlines.STABLE).isAfter(view.now()))
+                .filter(since -> !since.plus(pace(view).stabilization()).isAfter(view.now()))
                 .isPresent();
         boolean isMaster = view.record().isMaster(name) && status.get().role() == NodeRole.MASTER;
         return isStable
+                && !pace(view).lags(view, status.get())
                 && !status.get().hasFailedToApply()
                 && (isMaster || view.isSynced(status.get()))
                 && view.record().config().contains(status.get().nodeId())
@@ -193,9 +204,12 @@ final class RollingUpdate {
     }
 
     private static Plan waitOrHalt(ClusterView view) {
-        List<Action> actions = new ArrayList<>();
+        List<Action> actions = new ArrayList<>(pace(view).secondLooks(view));
         for (ObservedNode node : view.wantedNodes()) {
-            Instant patienceEnds = node.seenSince().plus(Deadlines.UPDATE_STEP);
+            Instant patienceEnds = node.seenSince()
+                    .plus(Deadlines.UPDATE_STEP)
+                    .plus(pace(view).stabilization())
+                    .minus(Deadlines.STABLE);
             boolean isNew = node.revision().equals(view.intent().revision());
             Optional<String> failure = failure(view, node);
             if (isNew && node.refusesToRun()) {
@@ -217,5 +231,13 @@ final class RollingUpdate {
             }
         }
         return new Plan(actions, Optional.empty());
+    }
+
+    private static UpdatePace pace(ClusterView view) {
+        return view.intent().upkeep().pace();
+    }
+
+    private static Plan saying(Reason reason, String message, String node) {
+        return new Plan(List.of(Action.emit(reason, message, node)), Optional.empty());
     }
 }

@@ -29,11 +29,63 @@ public record SetIntent(
         String revision,
         Optional<String> switchoverTo,
         OptionalLong allowDataLoss,
-        boolean hasOwnConfig) {
+        boolean hasOwnConfig,
+        Upkeep upkeep) {
     public SetIntent {
         if (replicas < 1) {
             throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
         }
+    }
+
+    /// With the default upkeep.
+    public SetIntent(
+            String setName,
+            int replicas,
+            Durability durability,
+            OptionalInt writeQuorum,
+            TopologyType topology,
+            Duration detectionTimeout,
+            Disks disks,
+            boolean failoverEnabled,
+            String revision,
+            Optional<String> switchoverTo,
+            OptionalLong allowDataLoss,
+            boolean hasOwnConfig) {
+        this(
+                setName,
+                replicas,
+                durability,
+                writeQuorum,
+                topology,
+                detectionTimeout,
+                disks,
+                failoverEnabled,
+                revision,
+                switchoverTo,
+                allowDataLoss,
+                hasOwnConfig,
+                Upkeep.DEFAULT);
+    }
+
+    public SetIntent with(Upkeep other) {
+        return new SetIntent(
+                setName,
+                replicas,
+                durability,
+                writeQuorum,
+                topology,
+                detectionTimeout,
+                disks,
+                failoverEnabled,
+                revision,
+                switchoverTo,
+                allowDataLoss,
+                hasOwnConfig,
+                other);
+    }
+
+    public boolean fences(String name) {
+        return upkeep.fencedNodes().contains(name);
     }
 
     /// A node that is deleted and made again comes back with its disk.

@@ -13,6 +13,7 @@ public final class SwitchoverTargets {
         return view.record().config().voters().stream()
                 .filter(voter -> !view.record().isMaster(voter.name()))
                 .filter(voter -> view.intent().wants(voter.name()))
+                .filter(voter -> !view.intent().fences(voter.name()))
                 .filter(voter -> view.observed()
                         .disk(voter)
                         .filter(node -> !node.deleting())

@@ -34,6 +34,7 @@ public final class TopologyPlanner {
     public static Plan carefulPlan(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(whileUnsettled(view));
         actions.addAll(follows(view, master));
+        new Upstreams(view, master).nextLook().ifPresent(actions::add);
         actions.addAll(labels(view, master));
         actions.addAll(leading(view, master.name()));
         return new Plan(actions, relief(view, master));
@@ -148,8 +149,8 @@ public final class TopologyPlanner {
     private static List<Action> labels(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>();
         for (ObservedNode node : view.observed().nodes()) {
-            Optional<NodeRole> wanted =
-                    view.fresh(node).map(status -> node.name().equals(master.name()) ? NodeRole.MASTER : label(status));
+            Optional<NodeRole> wanted = view.fresh(node)
+                    .map(status -> node.name().equals(master.name()) ? NodeRole.MASTER : label(view, node, status));
             if (wanted.isPresent() && !wanted.equals(node.label())) {
                 actions.add(new Action.Label(node.name(), wanted.get()));
             }
@@ -158,8 +159,8 @@ public final class TopologyPlanner {
     }
 
     /// Clients are never led to a node by what it believes of itself alone.
-    private static NodeRole label(NodeStatus status) {
-        return status.role() == NodeRole.MASTER ? NodeRole.FENCED : status.role();
+    private static NodeRole label(ClusterView view, ObservedNode node, NodeStatus status) {
+        return status.role() == NodeRole.MASTER || view.intent().fences(node.name()) ? NodeRole.FENCED : status.role();
     }
 
     /// Nodes that are not wanted, are not master, and have no vote any more.
@@ -200,6 +201,13 @@ public final class TopologyPlanner {
         if (isLeaving) {
             return SwitchoverTargets.best(view)
                     .map(target -> new Wish.Switchover(Optional.empty(), master.name() + " is shutting down"));
+        }
+        if (view.intent().fences(master.name())
+                && SwitchoverTargets.best(view)
+                        .flatMap(view::fresh)
+                        .filter(NodeStatus::hasHealthyDisk)
+                        .isPresent()) {
+            return Optional.of(new Wish.Switchover(Optional.empty(), master.name() + " is named in fenced-nodes"));
         }
         Optional<Wish> fromBadDisk = reliefFromBadDisk(view, master);
         if (fromBadDisk.isPresent()) {

@@ -5,13 +5,14 @@
 /// | [ClusterView] | all that a decision rests on, at one moment |
 /// | [ObservedSet], [ObservedNode] | the nodes that exist; one of them |
 /// | [Fact] | something about a node, with its age: unknown is not absent |
-/// | [NodeStatus] | what a node says of itself |
+/// | [NodeStatus], [DiskSpace] | what a node says of itself; how full its disk is |
 /// | [PeerReport], [Refusal] | what it last heard from another one; the last command that it refused |
 /// | [Position], [Address], [Trouble] | how much of the history it holds; where it is reached; why it does not run |
 ///
 /// | what is wanted and remembered | duty |
 /// |---|---|
 /// | [SetIntent], [Disks] | what the user wants; what a missing disk means |
+/// | [Upkeep], [UpdatePace] | fan-out, fenced nodes and hibernation; what the steps of an update wait for |
 /// | [SetRecord] | what the set remembers, replaced only by compare-and-swap |
 /// | [MasterRecord], [MasterEndpoint] | the master and its epoch; where its Service leads |
 /// | [VoterGroup], [Voter] | who votes, and how many commit a write; one vote |

@@ -139,7 +139,17 @@ final class FakeKubelet implements AutoCloseable {
         Container(Pod pod, String address) throws IOException {
             this.pod = pod;
             this.address = address;
-            this.disk = folder.resolve(pod.getMetadata().getUid());
+            boolean hasClaim =
+                    pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
+            this.disk = folder.resolve(
+                    hasClaim ? pod.getMetadata().getName() : pod.getMetadata().getUid());
+            // A pod that no scheduler has bound is gone at once when it is deleted, and its process still has the disk.
+            containers.values().stream()
+                    .filter(earlier -> earlier.disk.equals(disk))
+                    .forEach(earlier -> {
+                        earlier.process.destroy();
+                        earlier.process.onExit().join();
+                    });
             this.process = start();
         }
 

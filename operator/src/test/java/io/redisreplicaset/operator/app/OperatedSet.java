@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
@@ -34,6 +36,14 @@ record OperatedSet(KubernetesClient client, String namespace) {
 
     void create(String spec) {
         client.resource(withSpec(spec)).create();
+    }
+
+    /// Merges fields, in YAML, into the spec.
+    void patch(String fields) {
+        var serialization = client.getKubernetesSerialization();
+        set().patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        serialization.asJson(serialization.unmarshal("spec: " + fields, Map.class)));
     }
 
     void edit(String spec) {
@@ -118,6 +128,12 @@ record OperatedSet(KubernetesClient client, String namespace) {
                         client.services().inNamespace(namespace).list().getItems(),
                         client.secrets().inNamespace(namespace).list().getItems(),
                         client.serviceAccounts().inNamespace(namespace).list().getItems(),
+                        client.network()
+                                .v1()
+                                .networkPolicies()
+                                .inNamespace(namespace)
+                                .list()
+                                .getItems(),
                         client.discovery()
                                 .v1()
                                 .endpointSlices()

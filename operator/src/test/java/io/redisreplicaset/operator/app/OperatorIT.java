@@ -20,6 +20,7 @@ import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.ConditionStatus;
 import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.topology.Action;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -301,6 +302,42 @@ final class OperatorIT {
 
         client().resource(foreign).delete();
         set.awaitRunning();
+    }
+
+    @Test
+    void a_set_hibernates_and_its_service_leads_nowhere_until_it_wakes_up() {
+        set.create("{replicas: 1, persistence: {enabled: true, size: 1Gi}}");
+        set.awaitRunning();
+        var voters = set.status().voters();
+        var slices = client().discovery().v1().endpointSlices().inNamespace(namespace);
+        boolean wasLed = !slices.list().getItems().isEmpty();
+
+        set.patch("{hibernated: true}");
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(set.status().phase()).isEqualTo(Phase.HIBERNATED);
+            assertThat(set.roles()).isEmpty();
+            assertThat(slices.list().getItems())
+                    .allSatisfy(slice -> assertThat(slice.getEndpoints()).isNullOrEmpty());
+        });
+
+        set.patch("{hibernated: false}");
+        set.awaitRunning();
+        assertThat(set.status().voters()).isEqualTo(voters);
+        if (wasLed) {
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> set.leadsTo().equals("cache-0"));
+        }
+    }
+
+    @Test
+    void services_budget_and_policy_follow_the_spec() {
+        new UpkeepChecks(set).childrenFollowTheSpec();
+    }
+
+    @Test
+    void volumes_grow_one_at_a_time() {
+        new UpkeepChecks(set).volumesGrowInTurn();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.VoterStatus;
 import java.io.IOException;
 import java.util.List;
@@ -75,6 +76,30 @@ final class PersistentE2E {
             assertThat(master.get("kept")).isEqualTo("yes");
         }
         set.awaitReasons("VolumesInherited");
+    }
+
+    @Test
+    void a_hibernated_set_has_no_pods_and_wakes_up_with_its_data() throws IOException, InterruptedException {
+        UserSet set = CLUSTER.set("sleeper")
+                .apply("{replicas: 3, durability: Quorum, persistence: {enabled: true, size: 100Mi}}")
+                .awaitRunning(3);
+        Set<VoterStatus> voters = voters(set);
+        try (Jedis master = set.connect()) {
+            master.set("kept", "yes");
+        }
+
+        set.patch("{\"hibernated\":true}");
+        await().atMost(UserSet.PATIENCE).untilAsserted(() -> {
+            assertThat(set.status().phase()).isEqualTo(Phase.HIBERNATED);
+            assertThat(set.pods()).isEmpty();
+        });
+        set.patch("{\"hibernated\":false}").awaitRunning(3);
+
+        try (Jedis master = set.connect()) {
+            assertThat(master.get("kept")).isEqualTo("yes");
+        }
+        assertThat(voters(set)).isEqualTo(voters);
+        assertThat(set.status().lastDataLoss()).isNull();
     }
 
     @Test

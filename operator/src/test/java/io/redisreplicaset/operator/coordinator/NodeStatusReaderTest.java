@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
 import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.PeerReport;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class NodeStatusReaderTest {
                                 -1,
                                 true,
                                 "could not apply 'hset' of its master"),
-                        new NodeStatus.Disk(true, "", false),
+                        new NodeStatus.Disk(true, "", false, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of(
@@ -130,7 +131,7 @@ final class NodeStatusReaderTest {
                                 new NodeStatus.Marker(2, 1, List.of(), 0), 1234567890123L, false, false, 100),
                         new NodeStatus.Writes(false, false, 0),
                         new NodeStatus.Link(Optional.empty(), LinkStatus.NONE, -1, false, ""),
-                        new NodeStatus.Disk(true, "", false),
+                        new NodeStatus.Disk(true, "", false, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of()));

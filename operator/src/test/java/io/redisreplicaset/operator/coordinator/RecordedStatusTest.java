@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.coordinator.NodeStatusReader.Reading;
 import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.Position;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,5 +41,13 @@ final class RecordedStatusTest {
             String lines = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return lines.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
         }
+    }
+
+    @Test
+    void the_space_on_the_disk_is_read() throws IOException {
+        assertThat(NodeStatusReader.read(NodeTalk.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
+                .isInstanceOfSatisfying(
+                        Reading.Understood.class,
+                        read -> assertThat(read.status().disk().space()).isEqualTo(new DiskSpace(1000, 85)));
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -69,6 +70,9 @@ final class SampleObjectsTest {
         objects.addAll(NodeServices.all(set));
         objects.add(NodeAccount.account(set));
         objects.add(DisruptionBudget.budget(set));
+        if (set.getSpec().networkPolicy().enabled()) {
+            objects.add(IngressPolicy.policy(set, Optional.of("redisreplicaset-system")));
+        }
         return objects;
     }
 }

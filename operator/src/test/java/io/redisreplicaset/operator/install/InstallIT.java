@@ -80,6 +80,9 @@ final class InstallIT {
                         "patch /persistentvolumeclaims market",
                         "get /secrets market",
                         "patch policy/poddisruptionbudgets market",
+                        "delete policy/poddisruptionbudgets market",
+                        "watch networking.k8s.io/networkpolicies market",
+                        "delete networking.k8s.io/networkpolicies market",
                         "create events.k8s.io/events market",
                         "create coordination.k8s.io/leases redisreplicaset-system",
                         "update coordination.k8s.io/leases redisreplicaset-system redisreplicaset-operator")

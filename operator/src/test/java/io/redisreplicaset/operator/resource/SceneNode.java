@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.resource;
 import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.Fact;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
@@ -231,7 +232,7 @@ public final class SceneNode {
                         linkDownMillis,
                         synced,
                         upstreamError),
-                new NodeStatus.Disk(canPromise, diskError, false),
+                new NodeStatus.Disk(canPromise, diskError, false, DiskSpace.UNKNOWN),
                 false,
                 100,
                 peers());

@@ -66,6 +66,7 @@ final class IntentChange {
                 revision,
                 switchoverTo,
                 allowDataLoss,
-                false);
+                false,
+                intent.upkeep());
     }
 }

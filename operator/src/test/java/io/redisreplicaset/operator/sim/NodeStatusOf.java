@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.membership.Role;
 import io.redisreplicaset.datanode.membership.Upstream;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.PeerReport;
 
@@ -34,7 +35,8 @@ final class NodeStatusOf {
                 new NodeStatus.Disk(
                         node.disk().canPromise(),
                         node.log().trouble().orElse(node.disk().trouble()),
-                        node.membership().awaitsDisk()),
+                        node.membership().awaitsDisk(),
+                        DiskSpace.UNKNOWN),
                 status.shuttingDown(),
                 PRIORITY,
                 status.peers().stream().map(NodeStatusOf::peer).toList());

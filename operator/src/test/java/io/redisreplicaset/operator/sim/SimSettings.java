@@ -185,4 +185,23 @@ record SimSettings(
                 OptionalLong.empty(),
                 false);
     }
+
+    /// The same set as a tree of seven.
+    SimSettings asTree() {
+        return new SimSettings(
+                7,
+                durability,
+                writeQuorum,
+                TopologyType.TREE,
+                persistent,
+                memory,
+                coordinators,
+                detectionMillis,
+                isolationMillis,
+                linkTimeoutMillis,
+                quorumMillis,
+                shutdownMillis,
+                backlogBytes,
+                leadsClients);
+    }
 }

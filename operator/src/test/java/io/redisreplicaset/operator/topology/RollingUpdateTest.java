@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -286,5 +287,52 @@ final class RollingUpdateTest {
         set.record(record -> record.withUpdatingTo(Optional.of("r3")));
 
         assertThat(deleted(set)).containsExactly("cache-1");
+    }
+
+    @Test
+    void a_supervised_update_replaces_the_replicas_and_then_waits() {
+        SetSketch set = updating(3);
+        set.pace = new UpdatePace(false, Deadlines.STABLE, Long.MAX_VALUE);
+        assertThat(deleted(set)).containsExactly("cache-2");
+
+        set.with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
+        assertThat(plan(set).wish()).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.MASTER_UPDATE_WAITING);
+
+        set.pace = UpdatePace.DEFAULT;
+        assertThat(plan(set).wish()).containsInstanceOf(Wish.Switchover.class);
+    }
+
+    @Test
+    void the_others_must_have_been_ready_for_as_long_as_the_user_says() {
+        SetSketch set = updating(3);
+        set.pace = new UpdatePace(true, Duration.ofSeconds(61), Long.MAX_VALUE);
+
+        assertThat(deleted(set)).isEmpty();
+        assertThat(deleted(set.later(Duration.ofSeconds(1)))).containsExactly("cache-2");
+    }
+
+    @Test
+    void a_replica_that_lags_holds_the_update_and_is_asked_again_if_its_answer_is_the_older_one() {
+        SetSketch set = updating(3).with(1, node -> node.offset = 89);
+        set.pace = new UpdatePace(true, Deadlines.STABLE, 10);
+        assertThat(plan(set).actions()).isEmpty();
+
+        set.node(1).askedAt = SetSketch.NOW.minusMillis(1);
+        assertThat(plan(set).actions()).containsExactly(new Action.Ask("cache-1"));
+
+        set.node(1).offset = 90;
+        assertThat(deleted(set)).containsExactly("cache-2");
+    }
+
+    @Test
+    void a_fenced_node_is_not_replaced() {
+        SetSketch set = updating(3);
+        set.fenced = Set.of("cache-2");
+        assertThat(deleted(set)).containsExactly("cache-1");
+
+        set.with(0, node -> node.revision = "r2").with(1, node -> node.revision = "r2");
+        assertThat(plan(set).wish()).isEmpty();
+        assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_HALTED);
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -35,6 +36,10 @@ public final class SetSketch {
     public Optional<String> switchoverTo = Optional.empty();
     public OptionalLong allowDataLoss = OptionalLong.empty();
     public boolean hasOwnConfig;
+    public int maxFanOut = 2;
+    public UpdatePace pace = UpdatePace.DEFAULT;
+    public Set<String> fenced = Set.of();
+    public boolean hibernated;
     public SetRecord record = SetRecord.initial("v1");
     public Instant now = NOW;
     private final List<NodeSketch> nodes = new ArrayList<>();
@@ -190,7 +195,8 @@ public final class SetSketch {
                 revision,
                 switchoverTo,
                 allowDataLoss,
-                hasOwnConfig);
+                hasOwnConfig,
+                new Upkeep(maxFanOut, pace, fenced, hibernated));
     }
 
     /// The master's Service has led there for so long.

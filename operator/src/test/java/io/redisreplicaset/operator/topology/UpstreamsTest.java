@@ -2,10 +2,12 @@ package io.redisreplicaset.operator.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.TopologyType;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class UpstreamsTest {
@@ -100,5 +102,50 @@ final class UpstreamsTest {
 
         set.later(Duration.ofMillis(1));
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
+    }
+
+    private static SetSketch tree(int nodes) {
+        SetSketch set = SetSketch.running(nodes);
+        set.topology = TopologyType.TREE;
+        return set;
+    }
+
+    /// The ordinals of the replicas' upstreams.
+    private static String shape(SetSketch set) {
+        return String.join(" ", upstreams(set).values()).replace("cache-", "");
+    }
+
+    @Test
+    void a_tree_is_filled_level_by_level() {
+        SetSketch set = tree(9);
+        assertThat(shape(set)).isEqualTo("0 0 1 1 2 2 3 3");
+
+        set.maxFanOut = 3;
+        assertThat(shape(set)).isEqualTo("0 0 0 1 1 1 2 2");
+    }
+
+    @Test
+    void orphans_move_up_and_nobody_else_moves() {
+        assertThat(shape(tree(9).with(3, NodeSketch::silent))).isEqualTo("0 0 1 1 2 2 1 1");
+        assertThat(shape(tree(9).without(1))).isEqualTo("0 0 0 2 2 3 3");
+    }
+
+    @Test
+    void a_fenced_node_carries_nobody() {
+        SetSketch set = tree(7);
+        set.fenced = Set.of("cache-2");
+
+        assertThat(shape(set)).isEqualTo("0 0 1 1 0 0");
+    }
+
+    @Test
+    void the_tree_is_looked_at_again_when_a_node_has_become_stable() {
+        ClusterView view = tree(7).with(1, node -> node.readySince = Optional.of(SetSketch.NOW))
+                .view();
+
+        assertThat(TopologyPlanner.plan(view, view.observed().nodes().getFirst())
+                        .actions())
+                .contains(
+                        new Action.WaitUntil(SetSketch.NOW.plus(Deadlines.STABLE), "waiting for a node to be stable"));
     }
 }

@@ -1,0 +1,19 @@
+# Behind a load balancer, for one application and one range of addresses.
+apiVersion: redisreplicaset.io/v1alpha1
+kind: RedisReplicaSet
+metadata:
+  name: gateway
+spec:
+  replicas: 3
+  services:
+    type: LoadBalancer
+    annotations:
+      service.beta.kubernetes.io/aws-load-balancer-scheme: internal
+  networkPolicy:
+    enabled: true
+    clientNamespaces: [web]
+    clientPodLabels:
+      app: storefront
+    clientCidrs: [10.20.0.0/16]
+  podTemplate:
+    imagePullSecrets: [registry]

@@ -1,0 +1,18 @@
+# A person approves the last step of each update, and the volumes grow before they are full.
+apiVersion: redisreplicaset.io/v1alpha1
+kind: RedisReplicaSet
+metadata:
+  name: invoices
+spec:
+  replicas: 3
+  durability: Quorum
+  update:
+    master: Supervised
+    stabilizationSeconds: 30
+    maxLagBytes: 1048576
+  persistence:
+    enabled: true
+    size: 1Gi
+    autoGrow:
+      maxSize: 10Gi
+  hibernated: false # true ends the pods and keeps the data

@@ -1,0 +1,13 @@
+package io.redisreplicaset.operator.api;
+
+/// What the names of other objects and ranges of addresses look like, for CEL and Java alike.
+final class NameSyntax {
+    private static final String DNS_LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
+    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+
+    static final String NAMESPACE_REGEX = "^" + DNS_LABEL + "$";
+    static final String OBJECT_REGEX = "^" + DNS_LABEL + "([.]" + DNS_LABEL + ")*$";
+    static final String CIDR_REGEX = "^(" + OCTET + "[.]){3}" + OCTET + "/(3[0-2]|[12]?[0-9])$";
+
+    private NameSyntax() {}
+}

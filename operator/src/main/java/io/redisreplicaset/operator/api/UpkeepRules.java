@@ -1,0 +1,135 @@
+package io.redisreplicaset.operator.api;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The part of [SpecRules] about how a set is laid out, updated, reached and put to sleep.
+final class UpkeepRules {
+    private final SpecRules rules;
+
+    UpkeepRules(SpecRules rules) {
+        this.rules = rules;
+    }
+
+    void check(RedisReplicaSetSpec spec) {
+        topology(spec.topology());
+        autoGrow(spec.persistence());
+        hibernation(spec);
+        update(spec.update());
+        services(spec.services());
+        ingress(spec.networkPolicy());
+        budget(spec);
+        pods(spec.podTemplate());
+    }
+
+    private void topology(TopologySpec topology) {
+        Integer fanOut = topology.maxFanOut();
+        if (fanOut == null) {
+            return;
+        }
+        rules.range("spec.topology.maxFanOut", fanOut, 1, Bounds.MAX_FAN_OUT);
+        if (topology.type() != TopologyType.TREE) {
+            rules.problem("spec.topology.maxFanOut", "nothing, or type Tree", fanOut.toString());
+        }
+    }
+
+    private void autoGrow(PersistenceSpec persistence) {
+        AutoGrowSpec growth = persistence.autoGrow();
+        if (growth == null) {
+            return;
+        }
+        BigDecimal most = SpecRules.amount(growth.maxSize());
+        BigDecimal size = SpecRules.amount(persistence.size());
+        if (!persistence.enabled()) {
+            rules.problem("spec.persistence.autoGrow", "persistence.enabled", "a set without volumes");
+        } else if (most == null || (size != null && most.compareTo(size) < 0)) {
+            rules.problem(
+                    "spec.persistence.autoGrow.maxSize",
+                    "a quantity of at least persistence.size",
+                    Objects.toString(growth.maxSize(), "nothing"));
+        }
+    }
+
+    private void hibernation(RedisReplicaSetSpec spec) {
+        if (spec.hibernated() && !spec.persistence().enabled()) {
+            rules.problem("spec.hibernated", "false, or persistence.enabled", "true without volumes");
+        }
+        if (spec.hibernated() && spec.config().containsKey("shutdown-on-sigterm")) {
+            rules.problem("spec.hibernated", "false, or no shutdown-on-sigterm in spec.config", "both");
+        }
+    }
+
+    private void update(UpdateSpec update) {
+        rules.range(
+                "spec.update.stabilizationSeconds", update.stabilizationSeconds(), 1, Bounds.MAX_STABILIZATION_SECONDS);
+        if (update.maxLagBytes() != null) {
+            rules.range("spec.update.maxLagBytes", update.maxLagBytes(), 0, Bounds.MAX_LAG_BYTES);
+        }
+    }
+
+    private void services(ServicesSpec services) {
+        rules.entries("spec.services.annotations", services.annotations(), Bounds.LABEL_ENTRIES);
+        services.annotations().forEach((key, value) -> {
+            String field = SpecRules.entry("spec.services.annotations", key);
+            if (!LabelSyntax.isUserKey(key)) {
+                rules.problem(field, "an annotation whose key the operator does not own", key);
+            }
+            rules.length(field, value.isEmpty() ? null : value, Bounds.ANNOTATION_VALUE_CHARS);
+        });
+    }
+
+    private void ingress(IngressSpec ingress) {
+        list("spec.networkPolicy.clientNamespaces", ingress.clientNamespaces(), Syntax.NAMESPACE);
+        list("spec.networkPolicy.clientCidrs", ingress.clientCidrs(), Syntax.CIDR);
+        String field = "spec.networkPolicy.clientPodLabels";
+        rules.entries(field, ingress.clientPodLabels(), Bounds.LABEL_ENTRIES);
+        ingress.clientPodLabels().forEach((key, value) -> {
+            if (!LabelSyntax.isKey(key) || !LabelSyntax.isValue(value)) {
+                rules.problem(SpecRules.entry(field, key), "a label", key + "=" + value);
+            }
+        });
+    }
+
+    private void budget(RedisReplicaSetSpec spec) {
+        int minority = Math.max(1, (spec.replicas() - 1) / 2);
+        rules.range(
+                "spec.podDisruptionBudget.maxUnavailable",
+                spec.podDisruptionBudget().maxUnavailable(),
+                1,
+                minority);
+    }
+
+    private void pods(@Nullable PodOverrides pods) {
+        if (pods == null) {
+            return;
+        }
+        text("spec.podTemplate.priorityClassName", pods.priorityClassName(), Syntax.OBJECT);
+        text("spec.podTemplate.runtimeClassName", pods.runtimeClassName(), Syntax.OBJECT);
+        text("spec.podTemplate.schedulerName", pods.schedulerName(), Syntax.OBJECT);
+        list("spec.podTemplate.imagePullSecrets", pods.imagePullSecrets(), Syntax.OBJECT);
+    }
+
+    private void list(String field, List<String> entries, Syntax syntax) {
+        if (entries.size() > Bounds.LIST_ENTRIES) {
+            rules.problem(field, "at most " + Bounds.LIST_ENTRIES + " entries", String.valueOf(entries.size()));
+        }
+        entries.forEach(entry -> text(field, entry, syntax));
+    }
+
+    private void text(String field, @Nullable String value, Syntax syntax) {
+        if (value != null && (value.length() > syntax.maxChars() || !value.matches(syntax.regex()))) {
+            rules.problem(field, syntax.wanted(), "'" + value + "'");
+        }
+    }
+
+    private record Syntax(String regex, int maxChars, String wanted) {
+        static final Syntax NAMESPACE =
+                new Syntax(NameSyntax.NAMESPACE_REGEX, Bounds.NAMESPACE_CHARS, "the name of a namespace");
+        static final Syntax OBJECT =
+                new Syntax(NameSyntax.OBJECT_REGEX, Bounds.OBJECT_NAME_CHARS, "a DNS name in lower case");
+        static final Syntax CIDR =
+                new Syntax(NameSyntax.CIDR_REGEX, Bounds.CIDR_CHARS, "an IPv4 range such as 10.0.0.0/8");
+    }
+}

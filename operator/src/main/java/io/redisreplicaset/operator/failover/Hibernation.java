@@ -1,0 +1,84 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.ObservedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Ends all nodes so that the next election finds every write.
+///
+/// ```
+///   a majority is synced ─► the master forgets its peers ─► the master ends ─► the replicas end ─► Hibernated
+/// ```
+///
+/// A master without peers waits for no successor: it holds writes, lets its replicas catch up, and saves. The stage is
+/// read from the nodes, so any coordinator can go on. Waking up is an ordinary election among intact voters.
+final class Hibernation {
+    private Hibernation() {}
+
+    /// For a set with no attempt open. While something is in the way the set is looked after as usual.
+    static FailoverStep step(ClusterView view, CoordinatorMemory memory) {
+        Optional<ObservedNode> master = view.record()
+                .master()
+                .flatMap(known -> view.observed().node(known.node().name()));
+        Optional<String> obstacle = obstacle(view, master);
+        if (obstacle.isPresent()) {
+            return new AtRest(view, memory).step().butWaiting("hibernation waits: " + obstacle.get());
+        }
+        if (view.observed().nodes().isEmpty()) {
+            // The time asleep must not count as the time that it took to notice a dead master.
+            CoordinatorMemory blank = CoordinatorMemory.fresh(memory.coordinator(), view.now());
+            return new FailoverStep(List.of(), blank, Phase.HIBERNATED, "spec.hibernated is true");
+        }
+        List<Action> actions =
+                new ArrayList<>(master.map(node -> endMaster(view, node)).orElseGet(() -> endReplicas(view)));
+        String doing = master.isPresent() ? "the master saves and ends" : "the replicas save and end";
+        actions.add(new Action.WaitUntil(view.now().plus(Deadlines.COMMAND_RETRY), doing));
+        return new FailoverStep(actions, memory, Phase.HIBERNATING, doing);
+    }
+
+    private static Optional<String> obstacle(ClusterView view, Optional<ObservedNode> master) {
+        boolean allVotersReturn = view.record().groups().stream()
+                .flatMap(group -> group.voters().stream())
+                .allMatch(voter -> view.intent().wants(voter.name()));
+        if (!allVotersReturn) {
+            return Optional.of("voters are being scaled away");
+        }
+        if (master.isEmpty() || master.get().deleting()) {
+            return Optional.empty();
+        }
+        boolean majorityHoldsAll = view.servingMaster().isPresent()
+                && view.record().unfinished().isEmpty()
+                && view.holders(view.record().config()) > view.record().config().size() / 2;
+        return majorityHoldsAll ? Optional.empty() : Optional.of("it takes a master and a synced majority");
+    }
+
+    private static List<Action> endMaster(ClusterView view, ObservedNode master) {
+        if (master.deleting()) {
+            return List.of();
+        }
+        if (!view.servingMaster().orElseThrow().peers().isEmpty()) {
+            return view.wasRefusedLately(master, "PEERS")
+                    ? List.of()
+                    : List.of(new Action.Peers(master.name(), List.of()));
+        }
+        return List.of(
+                end(master), Action.emit(Reason.HIBERNATING, "All nodes save and end, " + master.name() + " first"));
+    }
+
+    private static List<Action> endReplicas(ClusterView view) {
+        return view.observed().nodes().stream()
+                .filter(node -> !node.deleting())
+                .map(Hibernation::end)
+                .toList();
+    }
+
+    private static Action end(ObservedNode node) {
+        return new Action.DeleteNode(node.name(), "hibernation");
+    }
+}

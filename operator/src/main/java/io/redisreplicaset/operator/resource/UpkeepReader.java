@@ -1,0 +1,45 @@
+package io.redisreplicaset.operator.resource;
+
+import io.redisreplicaset.operator.api.MasterUpdate;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.UpdateSpec;
+import io.redisreplicaset.operator.topology.UpdatePace;
+import io.redisreplicaset.operator.topology.Upkeep;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The fields and annotations that make an [Upkeep]. These annotations are states: the operator takes none away.
+final class UpkeepReader {
+    /// Names a revision, so that an approval which is left behind does not approve the next update.
+    private static final String APPROVE_MASTER_UPDATE = RedisReplicaSet.GROUP + "/approve-master-update";
+
+    /// Names of nodes, with commas between them.
+    private static final String FENCED_NODES = RedisReplicaSet.GROUP + "/fenced-nodes";
+
+    private UpkeepReader() {}
+
+    static Upkeep upkeep(RedisReplicaSet set, String revision) {
+        Set<String> fenced = IntentReader.annotation(set, FENCED_NODES).stream()
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        int fanOut = Objects.requireNonNullElse(set.getSpec().topology().maxFanOut(), Upkeep.DEFAULT.maxFanOut());
+        return new Upkeep(fanOut, pace(set, revision), fenced, set.getSpec().hibernated());
+    }
+
+    private static UpdatePace pace(RedisReplicaSet set, String revision) {
+        UpdateSpec update = set.getSpec().update();
+        boolean isApproved = update.master() == MasterUpdate.AUTOMATIC
+                || IntentReader.annotation(set, APPROVE_MASTER_UPDATE).equals(Optional.of(revision));
+        Integer lag = update.maxLagBytes();
+        return new UpdatePace(
+                isApproved,
+                Duration.ofSeconds(update.stabilizationSeconds()),
+                lag == null ? Long.MAX_VALUE : lag.longValue());
+    }
+}

@@ -1,0 +1,109 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The parts of [OperatorIT] about the objects around the pods. Their sets are hibernated, so no node has to start.
+record UpkeepChecks(OperatedSet set) {
+    private static final String ASLEEP =
+            "{replicas: 2, hibernated: true, persistence: {enabled: true, size: 1Gi, storageClassName: growing}}";
+
+    void childrenFollowTheSpec() {
+        set.create(ASLEEP);
+        awaitChildren("ClusterIP", null, "PodDisruptionBudget");
+
+        set.patch("{services: {type: LoadBalancer, annotations: {team: shop}}}");
+        set.patch("{networkPolicy: {enabled: true}, podDisruptionBudget: {enabled: false}}");
+        awaitChildren("LoadBalancer", "shop", "NetworkPolicy");
+
+        set.edit(ASLEEP);
+        awaitChildren("ClusterIP", null, "PodDisruptionBudget");
+    }
+
+    private void awaitChildren(String type, @Nullable String team, String kind) {
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(set.objects())
+                    .extracting(HasMetadata::getKind)
+                    .filteredOn(Set.of("PodDisruptionBudget", "NetworkPolicy")::contains)
+                    .containsExactly(kind);
+            Service service = set.client()
+                    .services()
+                    .inNamespace(set.namespace())
+                    .withName("cache")
+                    .require();
+            assertThat(service.getSpec().getType()).isEqualTo(type);
+            assertThat(service.getMetadata().getAnnotations().get("team")).isEqualTo(team);
+        });
+    }
+
+    void volumesGrowInTurn() {
+        set.client()
+                .resource(new StorageClassBuilder()
+                        .withNewMetadata()
+                        .withName("growing")
+                        .endMetadata()
+                        .withProvisioner("example.com/none")
+                        .withAllowVolumeExpansion(true)
+                        .build())
+                .create();
+        RedisReplicaSet earlier = SpecYaml.set("cache", ASLEEP);
+        earlier.getMetadata().setNamespace(set.namespace());
+        for (int ordinal = 0; ordinal < 2; ordinal++) {
+            set.client()
+                    .resource(NodeVolumes.claim(earlier, ordinal).orElseThrow())
+                    .create();
+            provide(ordinal);
+        }
+
+        set.create(ASLEEP.replace("1Gi", "2Gi"));
+        awaitStorage("VolumeResizing", "2Gi", "1Gi");
+        provide(0);
+        awaitStorage("VolumeResizing", "2Gi", "2Gi");
+        provide(1);
+        awaitStorage("VolumesHaveRoom", "2Gi", "2Gi");
+    }
+
+    /// Does what a storage driver would: the claim gets what it asks for.
+    private void provide(int ordinal) {
+        PersistentVolumeClaim claim = claim(ordinal);
+        claim.setStatus(new PersistentVolumeClaimStatusBuilder()
+                .withPhase("Bound")
+                .withCapacity(claim.getSpec().getResources().getRequests())
+                .build());
+        set.client().resource(claim).updateStatus();
+    }
+
+    private void awaitStorage(String reason, String... requests) {
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(set.status().conditions())
+                    .extracting(SetCondition::reason)
+                    .contains(reason);
+            assertThat(List.of(claim(0), claim(1)))
+                    .extracting(claim -> String.valueOf(
+                            claim.getSpec().getResources().getRequests().get("storage")))
+                    .containsExactly(requests);
+        });
+    }
+
+    private PersistentVolumeClaim claim(int ordinal) {
+        return set.client()
+                .persistentVolumeClaims()
+                .inNamespace(set.namespace())
+                .withName("data-cache-" + ordinal)
+                .require();
+    }
+}

@@ -1,0 +1,58 @@
+package io.redisreplicaset.operator.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.SetSketch;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class HibernationTest {
+    private final SetSketch set = SetSketch.running(3);
+
+    private FailoverStep step() {
+        set.hibernated = true;
+        return FailoverMachine.step(set.view(), CoordinatorMemory.fresh(SetSketch.COORDINATOR, SetSketch.NOW));
+    }
+
+    private List<String> deleted() {
+        return step().actions().stream()
+                .filter(Action.DeleteNode.class::isInstance)
+                .map(action -> ((Action.DeleteNode) action).node())
+                .toList();
+    }
+
+    @Test
+    void the_replicas_outlive_the_master() {
+        assertThat(step().actions()).contains(new Action.Peers("cache-0", List.of()));
+        assertThat(deleted()).isEmpty();
+
+        set.node(0).peers.clear();
+        assertThat(deleted()).containsExactly("cache-0");
+
+        set.node(0).silent().deleting = true;
+        assertThat(step().actions()).hasOnlyElementsOfType(Action.WaitUntil.class);
+
+        set.without(0);
+        assertThat(deleted()).containsExactly("cache-1", "cache-2");
+
+        set.without(1).without(2);
+        assertThat(step().phase()).isEqualTo(Phase.HIBERNATED);
+        assertThat(step().actions()).isEmpty();
+    }
+
+    @Test
+    void waits_while_only_the_master_holds_all() {
+        set.with(1, node -> node.synced = false).with(2, node -> node.synced = false);
+
+        assertThat(step().phaseReason()).endsWith("hibernation waits: it takes a master and a synced majority");
+    }
+
+    @Test
+    void waits_for_a_scale_down() {
+        set.replicas = 2;
+
+        assertThat(step().phaseReason()).endsWith("hibernation waits: voters are being scaled away");
+    }
+}

@@ -1,0 +1,38 @@
+package io.redisreplicaset.operator.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.topology.UpdatePace;
+import io.redisreplicaset.operator.topology.Upkeep;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class UpkeepReaderTest {
+    @Test
+    void a_spec_that_says_nothing_has_the_default() {
+        assertThat(UpkeepReader.upkeep(SpecYaml.set("cache", "{}"), "r1")).isEqualTo(Upkeep.DEFAULT);
+    }
+
+    @Test
+    void an_approval_is_for_one_revision() {
+        RedisReplicaSet set =
+                SpecYaml.set("cache", "update: {master: Supervised, stabilizationSeconds: 9, maxLagBytes: 5}");
+        set.getMetadata().setAnnotations(Map.of("redisreplicaset.io/approve-master-update", "r1"));
+
+        assertThat(UpkeepReader.upkeep(set, "r1").pace()).isEqualTo(new UpdatePace(true, Duration.ofSeconds(9), 5));
+        assertThat(UpkeepReader.upkeep(set, "r2").pace().masterIsApproved()).isFalse();
+    }
+
+    @Test
+    void reads_the_fan_out_and_a_list_of_fenced_nodes() {
+        RedisReplicaSet set = SpecYaml.set("cache", "topology: {type: Tree, maxFanOut: 3}");
+        set.getMetadata().setAnnotations(Map.of("redisreplicaset.io/fenced-nodes", "cache-1, cache-2,"));
+
+        assertThat(IntentReader.intent(set, "r1").upkeep())
+                .isEqualTo(new Upkeep(3, UpdatePace.DEFAULT, Set.of("cache-1", "cache-2"), false));
+    }
+}

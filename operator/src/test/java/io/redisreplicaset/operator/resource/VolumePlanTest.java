@@ -1,0 +1,77 @@
+package io.redisreplicaset.operator.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.topology.DiskSpace;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class VolumePlanTest {
+    private static final long MIB = 1 << 20;
+    private static final String AUTO = "size: 100Mi, autoGrow: {maxSize: 200Mi}";
+
+    private static VolumePlan plan(String spec, VolumePlan.Volume... volumes) {
+        return new VolumePlan(
+                SpecYaml.spec("persistence: {enabled: true, " + spec + "}").persistence(), List.of(volumes));
+    }
+
+    private static VolumePlan.Volume volume(String claim, long requestedMib, long capacityMib) {
+        return new VolumePlan.Volume(
+                claim, claim.equals("master"), requestedMib * MIB, capacityMib * MIB, DiskSpace.UNKNOWN);
+    }
+
+    private static VolumePlan.Volume used(long claimMib, long fileSystemMib, int percent) {
+        return new VolumePlan.Volume(
+                "used", true, claimMib * MIB, claimMib * MIB, new DiskSpace(fileSystemMib * MIB, percent));
+    }
+
+    @Test
+    void volumes_grow_one_at_a_time_and_the_masters_last() {
+        VolumePlan.Volume master = volume("master", 1, 1);
+
+        assertThat(plan("size: 2Mi", master, volume("b", 1, 1)).next()).contains(new VolumePlan.Growth("b", "2Mi"));
+        assertThat(plan("size: 2Mi", master, volume("b", 2, 1)).next()).isEmpty();
+        assertThat(plan("size: 2Mi", master, volume("b", 2, 2)).next())
+                .contains(new VolumePlan.Growth("master", "2Mi"));
+    }
+
+    @Test
+    void a_smaller_size_is_never_asked_for() {
+        assertThat(plan("size: 1Mi", volume("b", 2, 2)).next()).isEmpty();
+    }
+
+    @Test
+    void a_full_disk_is_foreseen_at_85_percent() {
+        assertThat(plan("size: 100Mi", used(100, 100, 84))
+                        .condition(Instant.EPOCH, 1)
+                        .status())
+                .isEqualTo(ConditionStatus.TRUE);
+
+        VolumePlan filling = plan("size: 100Mi", used(100, 100, 85));
+        assertThat(filling.condition(Instant.EPOCH, 1).reason()).isEqualTo("DiskFilling");
+        assertThat(filling.next()).isEmpty();
+    }
+
+    @Test
+    void a_filling_volume_grows_first_by_half_and_up_to_the_limit() {
+        assertThat(plan(AUTO, volume("b", 100, 100), used(100, 100, 85)).next())
+                .contains(new VolumePlan.Growth("used", "150Mi"));
+        assertThat(plan(AUTO, used(150, 150, 85)).next()).contains(new VolumePlan.Growth("used", "200Mi"));
+        assertThat(plan(AUTO, used(200, 200, 99)).next()).isEmpty();
+    }
+
+    @Test
+    void the_others_follow_one_that_grew() {
+        assertThat(plan(AUTO, volume("b", 100, 100), used(150, 150, 57)).next())
+                .contains(new VolumePlan.Growth("b", "150Mi"));
+    }
+
+    @Test
+    void an_old_report_and_a_shared_file_system_make_nothing_grow() {
+        assertThat(plan(AUTO, used(150, 100, 85)).next()).isEmpty();
+        assertThat(plan(AUTO, used(100, 9000, 85)).next()).isEmpty();
+    }
+}
