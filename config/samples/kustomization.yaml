@@ -5,4 +5,7 @@ resources:
   - quorum.yaml
   - users.yaml
   - chain.yaml
+  - tree.yaml
+  - exposed.yaml
+  - supervised.yaml
   - persistent.yaml

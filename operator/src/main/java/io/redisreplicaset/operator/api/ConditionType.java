@@ -28,6 +28,10 @@ public enum ConditionType {
     @JsonProperty("ConfigApplied")
     CONFIG_APPLIED("ConfigApplied"),
 
+    /// Every volume has room, and the size that it should have. Only sets with volumes in a cluster have it.
+    @JsonProperty("StorageReady")
+    STORAGE_READY("StorageReady"),
+
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),

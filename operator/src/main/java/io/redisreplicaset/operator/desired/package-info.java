@@ -13,6 +13,7 @@
 /// | [ConnectionSecret] | Secret `<set>-connection`, for applications |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
+/// | [IngressPolicy] | NetworkPolicy `<set>`, where the spec asks for one |
 ///
 /// The node gets its passwords in files that are mounted from Secrets: no argument and no variable holds one.
 ///
@@ -24,6 +25,7 @@
 /// | `UserMetadata` | which labels and annotations of a pod came from the spec |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the one container of a pod; its image; where it listens |
 /// | `NodeMemory`, `NodeProbes` | how a node's process divides its memory; how the kubelet asks after it |
+/// | [GracePeriod] | whether a node has the time for its last save |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

@@ -41,6 +41,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetReference reference;
     private final Cluster cluster;
     private final SetStore store;
+    private final VolumeCare volumes;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
     private final Commands commands;
@@ -54,6 +55,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetSecrets secrets, Commands commands) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
+        this.volumes = new VolumeCare(cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.secrets = secrets;
         this.profiles = new ProfileKeeper(this, secrets, cluster.steadyClock());
@@ -65,6 +67,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The spec and the annotations from now on.
     void accept(RedisReplicaSet set) {
         wanted = set;
+    }
+
+    VolumeCare volumes() {
+        return volumes;
     }
 
     RedisReplicaSet wanted() {
@@ -213,6 +219,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .condition(configured)
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
+            status = volumes.see(judged, view, status);
             if (status.equals(stored.getStatus())) {
                 break;
             }
