@@ -27,7 +27,7 @@ final class ManifestTest {
     @Test
     void a_slip_in_a_fields_name_is_told_with_the_names_that_there_are() {
         assertThat(refusal("spec: {topology: {kind: Chain}}"))
-                .isEqualTo("spec.topology.kind: wanted one of type, got an unknown field");
+                .isEqualTo("spec.topology.kind: wanted one of maxFanOut, type, zoneSpread, got an unknown field");
     }
 
     @Test
