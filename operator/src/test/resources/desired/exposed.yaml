@@ -11,7 +11,7 @@ metadata:
     redisreplicaset.io/set: "gateway"
     redisreplicaset.io/node: "gateway-0"
     redisreplicaset.io/role: "master"
-    redisreplicaset.io/revision: "3700e96684"
+    redisreplicaset.io/revision: "6bf302b1a8"
   name: "gateway-0"
   namespace: "shop"
   ownerReferences:
@@ -41,6 +41,10 @@ spec:
     - "gateway-0"
     - "--replicaset-password-file"
     - "/etc/rrs-internal/password"
+    - "--replicaset-profile-file"
+    - "/etc/rrs-profile/profile"
+    - "--replicaset-profile-copy"
+    - "/tmp/profile"
     - "--replicaset-durability"
     - "async"
     - "--replicaset-detection-timeout"
@@ -120,6 +124,9 @@ spec:
     - mountPath: "/etc/rrs-internal"
       name: "internal"
       readOnly: true
+    - mountPath: "/etc/rrs-profile"
+      name: "profile"
+      readOnly: true
   enableServiceLinks: false
   hostname: "gateway-0"
   imagePullSecrets:
@@ -162,6 +169,10 @@ spec:
       - key: "password"
         path: "password"
       secretName: "gateway-internal"
+  - name: "profile"
+    secret:
+      defaultMode: 288
+      secretName: "gateway-profile"
 ---
 apiVersion: "v1"
 kind: "Service"

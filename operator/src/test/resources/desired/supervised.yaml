@@ -11,7 +11,7 @@ metadata:
     redisreplicaset.io/set: "invoices"
     redisreplicaset.io/node: "invoices-0"
     redisreplicaset.io/role: "master"
-    redisreplicaset.io/revision: "2b379edf9d"
+    redisreplicaset.io/revision: "7faa9625f8"
   name: "invoices-0"
   namespace: "shop"
   ownerReferences:
@@ -41,6 +41,10 @@ spec:
     - "invoices-0"
     - "--replicaset-password-file"
     - "/etc/rrs-internal/password"
+    - "--replicaset-profile-file"
+    - "/etc/rrs-profile/profile"
+    - "--replicaset-profile-copy"
+    - "/tmp/profile"
     - "--replicaset-durability"
     - "quorum"
     - "--replicaset-detection-timeout"
@@ -120,6 +124,9 @@ spec:
     - mountPath: "/etc/rrs-internal"
       name: "internal"
       readOnly: true
+    - mountPath: "/etc/rrs-profile"
+      name: "profile"
+      readOnly: true
   enableServiceLinks: false
   hostname: "invoices-0"
   restartPolicy: "Always"
@@ -162,6 +169,10 @@ spec:
       - key: "password"
         path: "password"
       secretName: "invoices-internal"
+  - name: "profile"
+    secret:
+      defaultMode: 288
+      secretName: "invoices-profile"
 ---
 apiVersion: "v1"
 kind: "PersistentVolumeClaim"

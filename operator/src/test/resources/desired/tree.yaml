@@ -11,7 +11,7 @@ metadata:
     redisreplicaset.io/set: "catalog"
     redisreplicaset.io/node: "catalog-0"
     redisreplicaset.io/role: "master"
-    redisreplicaset.io/revision: "cc51d68d16"
+    redisreplicaset.io/revision: "76d68cd320"
   name: "catalog-0"
   namespace: "shop"
   ownerReferences:
@@ -41,6 +41,10 @@ spec:
     - "catalog-0"
     - "--replicaset-password-file"
     - "/etc/rrs-internal/password"
+    - "--replicaset-profile-file"
+    - "/etc/rrs-profile/profile"
+    - "--replicaset-profile-copy"
+    - "/tmp/profile"
     - "--replicaset-durability"
     - "async"
     - "--replicaset-detection-timeout"
@@ -120,6 +124,9 @@ spec:
     - mountPath: "/etc/rrs-internal"
       name: "internal"
       readOnly: true
+    - mountPath: "/etc/rrs-profile"
+      name: "profile"
+      readOnly: true
   enableServiceLinks: false
   hostname: "catalog-0"
   restartPolicy: "Always"
@@ -166,6 +173,10 @@ spec:
       - key: "password"
         path: "password"
       secretName: "catalog-internal"
+  - name: "profile"
+    secret:
+      defaultMode: 288
+      secretName: "catalog-profile"
 ---
 apiVersion: "v1"
 kind: "Service"
