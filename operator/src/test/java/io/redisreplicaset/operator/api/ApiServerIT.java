@@ -38,7 +38,7 @@ final class ApiServerIT {
     static void start() throws IOException {
         CustomResourceDefinition crd = client().getKubernetesSerialization()
                 .unmarshal(new CommittedFile(CrdDocument.PATH).text(), CustomResourceDefinition.class);
-        client().resource(crd).serverSideApply();
+        client().resource(crd).forceConflicts().serverSideApply();
         Awaitility.await("the CRD is served").atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             var status = client().resource(crd).get().getStatus();
             assertThat(status.getConditions())
