@@ -3,5 +3,9 @@ kind: Kustomization
 resources:
   - cache.yaml
   - quorum.yaml
+  - users.yaml
   - chain.yaml
+  - tree.yaml
+  - exposed.yaml
+  - supervised.yaml
   - persistent.yaml

@@ -19,9 +19,23 @@ public final class Bounds {
     public static final int MIN_GRACE_SECONDS = 1;
     public static final int MAX_GRACE_SECONDS = 3_600;
 
+    public static final int MAX_FAN_OUT = MAX_REPLICAS - 1;
+    public static final int MAX_UNAVAILABLE = (MAX_REPLICAS - 1) / 2;
+    public static final int MAX_STABILIZATION_SECONDS = 3_600;
+    public static final int MAX_LAG_BYTES = 1 << 30;
+
+    public static final int LIST_ENTRIES = 16;
+    public static final int NAMESPACE_CHARS = 63;
+    public static final int CIDR_CHARS = 18;
+
     public static final int IMAGE_CHARS = 512;
     public static final int OBJECT_NAME_CHARS = 253;
     public static final int SECRET_KEY_CHARS = 253;
+
+    public static final int USERS = 32;
+    public static final int USER_NAME_CHARS = 64;
+    public static final int USER_RULES_CHARS = 1_024;
+    public static final int MAX_ROTATION_GRACE_SECONDS = 2_592_000;
 
     public static final int CONFIG_ENTRIES = 64;
     public static final int CONFIG_KEY_CHARS = 64;

@@ -24,6 +24,14 @@ public enum ConditionType {
     @JsonProperty("QuorumMet")
     QUORUM_MET("QuorumMet"),
 
+    /// The nodes have the configuration, the users and the passwords that are wanted.
+    @JsonProperty("ConfigApplied")
+    CONFIG_APPLIED("ConfigApplied"),
+
+    /// Every volume has room, and the size that it should have. Only sets with volumes in a cluster have it.
+    @JsonProperty("StorageReady")
+    STORAGE_READY("StorageReady"),
+
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),

@@ -42,10 +42,25 @@ public enum Reason {
     SCALED_UP("ScaledUp", Severity.NORMAL, "Nodes are being added."),
     SCALED_DOWN("ScaledDown", Severity.NORMAL, "Nodes are being removed."),
     SPEC_REJECTED("SpecRejected", Severity.WARNING, "The spec is not valid; nothing was touched."),
+    CONFIG_APPLIED(
+            "ConfigApplied",
+            Severity.NORMAL,
+            "A change of the configuration or of a user was taken; the message says how."),
+    CONFIG_REJECTED("ConfigRejected", Severity.WARNING, "The node that tried a change refused it; no node has it."),
+    RESTART_REQUIRED(
+            "RestartRequired", Severity.NORMAL, "A change cannot be made on running nodes; they are replaced."),
+    SECRET_ROTATED("SecretRotated", Severity.NORMAL, "The nodes take a new password, or no longer take an old one."),
+    NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
+    MASTER_UPDATE_WAITING(
+            "MasterUpdateWaiting", Severity.NORMAL, "The replicas are updated; the master waits for approval."),
+    HIBERNATING("Hibernating", Severity.NORMAL, "The nodes save and end, the master first; their volumes stay."),
+    GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
+    DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
+    VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A volume was asked to grow; the others wait for it."),
     PAUSED("Paused", Severity.NORMAL, "The operator leaves this set alone."),
     RESUMED("Resumed", Severity.NORMAL, "The operator takes care of this set again."),
     RECONCILE_FAILED("ReconcileFailed", Severity.WARNING, "The operator could not do what it wanted; it tries again.");

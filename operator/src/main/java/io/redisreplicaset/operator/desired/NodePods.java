@@ -13,8 +13,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.PodOverrides;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.ZoneSpread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ public final class NodePods {
     static final long USER = 10_001;
 
     private static final String HOST_TOPOLOGY = "kubernetes.io/hostname";
+    private static final String ZONE_TOPOLOGY = "topology.kubernetes.io/zone";
 
     private NodePods() {}
 
@@ -44,6 +47,9 @@ public final class NodePods {
         labels.put(Labels.REVISION, PodRevision.of(spec, image));
         Map<String, String> annotations = new LinkedHashMap<>(spec.podAnnotations());
         annotations.putAll(UserMetadata.remembered(spec));
+        if (spec.resources() != null) {
+            annotations.put(PodResize.BASE_REVISION, PodRevision.apartFromResources(spec, image));
+        }
         return new PodBuilder()
                 .withMetadata(Metadata.owned(set, Names.node(name, ordinal), labels)
                         .withAnnotations(annotations)
@@ -72,10 +78,40 @@ public final class NodePods {
                         data(set, ordinal),
                         tmp(),
                         secret(NodeContainer.PASSWORD_VOLUME, NodeSecret.reference(set)),
-                        secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)));
-        return spec.affinity() != null
-                ? builder.withAffinity(spec.affinity()).build()
-                : builder.withTopologySpreadConstraints(overHosts(name)).build();
+                        secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)),
+                        profile(name));
+        if (spec.affinity() != null) {
+            builder.withAffinity(spec.affinity());
+        } else {
+            builder.addToTopologySpreadConstraints(overHosts(name));
+        }
+        if (spec.topology().zoneSpread() != null) {
+            builder.addToTopologySpreadConstraints(
+                    overZones(name, spec.topology().zoneSpread()));
+        }
+        if (spec.podTemplate() != null) {
+            override(builder, spec.podTemplate());
+        }
+        return builder.build();
+    }
+
+    private static void override(PodSpecBuilder pod, PodOverrides overrides) {
+        pod.withPriorityClassName(overrides.priorityClassName())
+                .withRuntimeClassName(overrides.runtimeClassName())
+                .withSchedulerName(overrides.schedulerName());
+        overrides.imagePullSecrets().forEach(pod::addNewImagePullSecret);
+    }
+
+    private static TopologySpreadConstraint overZones(String set, ZoneSpread spread) {
+        String otherwise = switch (spread) {
+            case PREFERRED -> "ScheduleAnyway";
+            case REQUIRED -> "DoNotSchedule";
+        };
+        return overHosts(set)
+                .edit()
+                .withTopologyKey(ZONE_TOPOLOGY)
+                .withWhenUnsatisfiable(otherwise)
+                .build();
     }
 
     private static PodSecurityContext security() {
@@ -118,6 +154,16 @@ public final class NodePods {
                 .withName(NodeContainer.TMP_VOLUME)
                 .withNewEmptyDir()
                 .endEmptyDir()
+                .build();
+    }
+
+    private static Volume profile(String set) {
+        return new VolumeBuilder()
+                .withName(NodeContainer.PROFILE_VOLUME)
+                .withNewSecret()
+                .withSecretName(Names.profileSecret(set))
+                .withDefaultMode(NodeContainer.PASSWORD_MODE)
+                .endSecret()
                 .build();
     }
 

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.ConfigKeys;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ResourcesSpec;
+import io.redisreplicaset.operator.api.ZoneSpread;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -23,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// For the same reason a field that a later release adds enters the hash only where it is not at its default.
 public final class PodRevision {
     /// Raised, with a word in the release notes, when every pod has to be replaced for the sake of its template. 2: the
-    /// port for clients of the master.
-    static final int TEMPLATE = 2;
+    /// port for clients of the master. 3: the profile.
+    static final int TEMPLATE = 3;
 
     private static final int HEX_DIGITS = 10;
 
@@ -37,12 +39,21 @@ public final class PodRevision {
 
     /// @param image that the pod runs, whoever chose it
     public static String of(RedisReplicaSetSpec spec, String image) {
-        byte[] hash = sha256().digest(text(spec, image).getBytes(StandardCharsets.UTF_8));
+        return hash(text(spec, image, spec.resources()));
+    }
+
+    /// The same for pods that differ in nothing but their resources.
+    static String apartFromResources(RedisReplicaSetSpec spec, String image) {
+        return hash(text(spec, image, null));
+    }
+
+    private static String hash(String text) {
+        byte[] hash = sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash).substring(0, HEX_DIGITS);
     }
 
     /// One line a field, in the order of their names; each value with its length, so that no value can pass for two.
-    private static String text(RedisReplicaSetSpec spec, String image) {
+    private static String text(RedisReplicaSetSpec spec, String image, @Nullable ResourcesSpec resources) {
         Map<String, String> fields = new TreeMap<>();
         fields.put("template", String.valueOf(TEMPLATE));
         fields.put("image", image);
@@ -52,10 +63,9 @@ public final class PodRevision {
         fields.put("isolationTimeout", String.valueOf(spec.isolationTimeoutMillis()));
         fields.put("persistence", String.valueOf(spec.persistence().enabled()));
         fields.put("grace", String.valueOf(spec.terminationGracePeriodSeconds()));
-        spec.config().forEach((key, value) -> fields.put("config/" + key, value));
+        ConfigKeys.readAtStart(spec.config()).forEach((key, value) -> fields.put("config/" + key, value));
         AuthSpec.SecretRef secret = spec.passwordSecret();
         put(fields, "secret", secret == null ? null : secret.name() + "/" + secret.key());
-        ResourcesSpec resources = spec.resources();
         if (resources != null) {
             resources.requests().forEach((name, amount) -> fields.put("requests/" + name, plain(amount)));
             resources.limits().forEach((name, amount) -> fields.put("limits/" + name, plain(amount)));
@@ -63,6 +73,10 @@ public final class PodRevision {
         spec.nodeSelector().forEach((key, value) -> fields.put("nodeSelector/" + key, value));
         put(fields, "tolerations", spec.tolerations().isEmpty() ? null : json(spec.tolerations()));
         put(fields, "affinity", spec.affinity() == null ? null : json(spec.affinity()));
+        ZoneSpread zones = spec.topology().zoneSpread();
+        put(fields, "zoneSpread", zones == null ? null : json(zones));
+        String overrides = spec.podTemplate() == null ? "{}" : json(spec.podTemplate());
+        put(fields, "podTemplate", overrides.equals("{}") ? null : overrides);
         StringBuilder text = new StringBuilder();
         fields.forEach((name, value) -> text.append(name)
                 .append(' ')

@@ -9,20 +9,23 @@
 /// | [NodeVolumes] | PersistentVolumeClaim `data-<set>-<n>`; [SetIdentity] says whose data is on it |
 /// | [NodeServices] | Services `<set>` (master), `<set>-ro` (replicas), `<set>-nodes` (by name), `<set>-sentinel` |
 /// | [MasterSlice] | EndpointSlice of the master's Service, which the operator writes itself |
-/// | [NodeSecret] | Secret `<set>-auth`, where the user named none |
+/// | [NodeSecret] | Secret `<set>-auth`, where the user named none; `<set>-internal`; `<set>-profile` |
+/// | [ConnectionSecret] | Secret `<set>-connection`, for applications |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
+/// | [IngressPolicy] | NetworkPolicy `<set>`, where the spec asks for one |
 ///
-/// The node gets its password in a file, mounted from the Secret and named by `RRS_NODE_PASSWORD_FILE`: no argument, no
-/// variable and no second Secret holds it.
+/// The node gets its passwords in files that are mounted from Secrets: no argument and no variable holds one.
 ///
 /// | around them | duty |
 /// |---|---|
 /// | [Names], [Labels] | what the objects of a set are called; how they are labelled |
+/// | [PodResize] | whether a running pod gets other resources in place |
 /// | `Metadata` | where an object lives, whose it is and what it is labelled |
 /// | `UserMetadata` | which labels and annotations of a pod came from the spec |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the one container of a pod; its image; where it listens |
 /// | `NodeMemory`, `NodeProbes` | how a node's process divides its memory; how the kubelet asks after it |
+/// | [GracePeriod] | whether a node has the time for its last save |
 @NullMarked
 package io.redisreplicaset.operator.desired;
 

@@ -24,9 +24,10 @@
 /// | `SetStore`, `SetFigure` | the set's own object; its status in numbers |
 /// | `AttemptEnd` | whether an attempt ended between two records, and how |
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |
-/// | `SetPassword` | the Secret with the passwords |
+/// | `SetSecrets` | the Secrets: passwords, the profile, and how applications connect |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |
+/// | `VolumeCare` | lets volumes grow, and tells when one is nearly full |
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |
 /// | `PodNodes`, `PodTrouble` | a pod as a node; why it does not run |
 /// | `PodCare` | what is done to pods without asking the failover machine |
