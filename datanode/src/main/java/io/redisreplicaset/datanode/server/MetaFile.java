@@ -5,7 +5,8 @@ import io.redisreplicaset.datanode.membership.MalformedNodeMetaException;
 import io.redisreplicaset.datanode.membership.NodeMeta;
 import io.redisreplicaset.datanode.membership.NodeMetaSlots;
 import io.redisreplicaset.datanode.persistence.disk.DiskReason;
-import io.redisreplicaset.datanode.persistence.disk.FolderNames;
+import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
+import io.redisreplicaset.datanode.persistence.disk.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,7 +14,6 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
@@ -29,10 +29,10 @@ final class MetaFile implements MetaStore {
 
     private final Path folder;
     private final FileChannel lockFile;
-    private final FileChannel file;
+    private final Volume.OpenFile file;
     private NodeMetaSlots slots;
 
-    private MetaFile(Path folder, FileChannel lockFile, FileChannel file, NodeMetaSlots slots) {
+    private MetaFile(Path folder, FileChannel lockFile, Volume.OpenFile file, NodeMetaSlots slots) {
         this.folder = folder;
         this.lockFile = lockFile;
         this.file = file;
@@ -49,15 +49,25 @@ final class MetaFile implements MetaStore {
             lockFile.close();
             throw new IOException("folder " + folder + " is in use by another node");
         }
+        return read(new SystemVolume(Runnable::run), folder, lockFile);
+    }
+
+    /// Reads the file of a folder that this process has taken, or makes one.
+    static MetaFile read(Volume volume, Path folder, FileChannel lockFile) throws IOException {
         Path path = folder.resolve(NAME);
         if (!Files.exists(path)) {
-            allocate(folder);
+            allocate(volume, folder);
         }
-        FileChannel file = open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
+            Volume.OpenFile file = volume.open(path);
+            // The process before may have been killed ahead of an fsync, of the name or of the newest slot.
+            file.sync();
+            volume.syncFolder(folder);
             return new MetaFile(folder, lockFile, file, NodeMetaSlots.read(Files.readAllBytes(path)));
         } catch (MalformedNodeMetaException damaged) {
             throw new IOException(path + ": " + damaged.getMessage(), damaged);
+        } catch (IOException refused) {
+            throw new IOException("can't open " + path + ": " + DiskReason.of(refused), refused);
         }
     }
 
@@ -70,32 +80,23 @@ final class MetaFile implements MetaStore {
     }
 
     /// Zeros are written, and not only a length set: the blocks must be there.
-    private static void allocate(Path folder) throws IOException {
+    private static void allocate(Volume volume, Path folder) throws IOException {
         Path temporary = folder.resolve(TEMPORARY_NAME);
         try {
-            try (FileChannel file = FileChannel.open(
-                    temporary,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)) {
-                writeAll(file, new byte[NodeMetaSlots.FILE_BYTES], 0);
-                file.force(true);
+            Volume.OpenFile file = volume.openEmpty(temporary);
+            try {
+                file.write(ByteBuffer.allocate(NodeMetaSlots.FILE_BYTES), 0);
+                file.sync();
+            } finally {
+                file.close();
             }
-            Files.move(temporary, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-            FolderNames.sync(folder);
+            volume.rename(temporary, folder.resolve(NAME));
         } catch (IOException refused) {
             Files.deleteIfExists(temporary);
             throw new IOException(
                     "can't make " + folder.resolve(NAME) + ", which needs " + NodeMetaSlots.FILE_BYTES + " bytes: "
                             + DiskReason.of(refused),
                     refused);
-        }
-    }
-
-    private static void writeAll(FileChannel file, byte[] bytes, long position) throws IOException {
-        ByteBuffer rest = ByteBuffer.wrap(bytes);
-        while (rest.hasRemaining()) {
-            file.write(rest, position + rest.position());
         }
     }
 
@@ -115,8 +116,8 @@ final class MetaFile implements MetaStore {
             throw new IOException("folder " + folder + " was let go");
         }
         try {
-            writeAll(file, slots.nextSlot(meta), slots.nextPosition());
-            file.force(false);
+            file.write(ByteBuffer.wrap(slots.nextSlot(meta)), slots.nextPosition());
+            file.sync();
         } catch (IOException refused) {
             throw new IOException(DiskReason.of(refused), refused);
         }

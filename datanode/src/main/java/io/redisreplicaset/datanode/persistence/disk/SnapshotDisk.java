@@ -33,6 +33,7 @@ public final class SnapshotDisk {
     /// `temp-<process id>-<number>.rdb`, as Redis's own without the number.
     private static final Pattern TEMPORARY = Pattern.compile("temp-(\\d{1,18})(-\\d{1,18})?\\.rdb");
 
+    private final Volume volume;
     private final DiskWorker disk;
     private final Executor owner;
     private final long processId;
@@ -42,6 +43,11 @@ public final class SnapshotDisk {
 
     /// @param owner runs on the owner's thread, and gives it a turn
     public SnapshotDisk(DiskWorker disk, Executor owner, long processId) {
+        this(new SystemVolume(Runnable::run), disk, owner, processId);
+    }
+
+    SnapshotDisk(Volume volume, DiskWorker disk, Executor owner, long processId) {
+        this.volume = volume;
         this.disk = disk;
         this.owner = owner;
         this.processId = processId;
@@ -85,7 +91,7 @@ public final class SnapshotDisk {
         disk.execute(() -> {
             try {
                 SnapshotFile.rename(
-                        absolute(folder).resolve(from), absolute(folder).resolve(to));
+                        volume, absolute(folder).resolve(from), absolute(folder).resolve(to));
                 owner.execute(() -> done.accept(Optional.empty()));
             } catch (IOException refused) {
                 owner.execute(() -> done.accept(Optional.of(String.valueOf(refused.getMessage()))));
@@ -116,7 +122,7 @@ public final class SnapshotDisk {
         // Known before it is there: the process may end in between, and leaves nothing behind.
         temporaries.add(temporary);
         try {
-            return SnapshotFile.create(temporary, folder.resolve(fileName));
+            return SnapshotFile.create(volume, temporary, folder.resolve(fileName));
         } catch (IOException refused) {
             temporaries.remove(temporary);
             throw refused;

@@ -2,11 +2,8 @@ package io.redisreplicaset.datanode.persistence.disk;
 
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /// A snapshot that is being written under a temporary name.
 ///
@@ -18,28 +15,23 @@ import java.nio.file.StandardOpenOption;
 public final class SnapshotFile {
     private final Path temporary;
     private final Path target;
-    private final FileChannel channel;
+    private final Volume volume;
+    private final Volume.OpenFile file;
     private final WriteBehind behind;
     private long length;
 
-    private SnapshotFile(Path temporary, Path target, FileChannel channel) {
+    private SnapshotFile(Volume volume, Path temporary, Path target, Volume.OpenFile file) {
         this.temporary = temporary;
         this.target = target;
-        this.channel = channel;
-        this.behind = new WriteBehind(temporary, channel);
+        this.volume = volume;
+        this.file = file;
+        this.behind = new WriteBehind(temporary, file);
     }
 
     /// @throws IOException the message says which file, and why
-    static SnapshotFile create(Path temporary, Path target) throws IOException {
+    static SnapshotFile create(Volume volume, Path temporary, Path target) throws IOException {
         try {
-            return new SnapshotFile(
-                    temporary,
-                    target,
-                    FileChannel.open(
-                            temporary,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.WRITE));
+            return new SnapshotFile(volume, temporary, target, volume.openEmpty(temporary));
         } catch (IOException refused) {
             throw new IOException("can't open " + temporary + ": " + DiskReason.of(refused), refused);
         }
@@ -54,9 +46,8 @@ public final class SnapshotFile {
     /// @throws IOException the message says which file, and why; the snapshot can only be discarded then
     public void write(ByteBuf block) throws IOException {
         try {
-            while (block.isReadable()) {
-                length += block.readBytes(channel, block.readableBytes());
-            }
+            file.write(block.nioBuffer(), length);
+            length += block.readableBytes();
             behind.wrote(length);
         } catch (IOException refused) {
             throw new IOException("can't write " + temporary + ": " + DiskReason.of(refused), refused);
@@ -70,7 +61,7 @@ public final class SnapshotFile {
     /// @throws IOException the message says what failed; the snapshot is discarded
     void sync() throws IOException {
         try {
-            channel.force(true);
+            file.sync();
             behind.stored();
         } catch (IOException refused) {
             discard();
@@ -80,11 +71,7 @@ public final class SnapshotFile {
 
     private void close() {
         behind.close();
-        try {
-            channel.close();
-        } catch (IOException alreadyBroken) {
-            // What had to be on the disk was fsynced before.
-        }
+        file.close();
     }
 
     /// Puts the snapshot in place of the one before.
@@ -94,7 +81,7 @@ public final class SnapshotFile {
         sync();
         close();
         try {
-            rename(temporary, target);
+            rename(volume, temporary, target);
         } catch (IOException refused) {
             discard();
             throw refused;
@@ -102,19 +89,19 @@ public final class SnapshotFile {
     }
 
     /// Gives a file that is on the disk another name, which outlasts a power cut.
-    static void rename(Path temporary, Path target) throws IOException {
+    static void rename(Volume volume, Path temporary, Path target) throws IOException {
         try {
-            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+            volume.rename(temporary, target);
         } catch (IOException refused) {
             throw new IOException("can't move " + temporary + " to " + target + ": " + DiskReason.of(refused), refused);
         }
-        syncFolder(target);
+        syncFolder(volume, target);
     }
 
     /// Makes the disk keep the new name.
-    private static void syncFolder(Path target) throws IOException {
+    private static void syncFolder(Volume volume, Path target) throws IOException {
         try {
-            FolderNames.sync(folderOf(target));
+            volume.syncFolder(folderOf(target));
         } catch (IOException refused) {
             throw new IOException("can't fsync the folder of " + target + ": " + DiskReason.of(refused), refused);
         }

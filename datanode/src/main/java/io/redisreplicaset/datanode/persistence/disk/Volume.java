@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/// Every call by which the append-only file changes a file system, so that a test can fail each, or cut the power
+/// Every call on which it depends what a crash leaves of the files, so that a test can fail each, or cut the power
 /// there. All wait for the disk.
 public interface Volume {
     /// A file that is open for writing, by one thread at a time.
@@ -22,6 +22,18 @@ public interface Volume {
 
     /// Opens a file as it is, or makes an empty one.
     OpenFile open(Path file) throws IOException;
+
+    /// Opens a file without what an earlier process may have left in it.
+    default OpenFile openEmpty(Path file) throws IOException {
+        OpenFile open = open(file);
+        try {
+            open.truncate(0);
+            return open;
+        } catch (IOException refused) {
+            open.close();
+            throw refused;
+        }
+    }
 
     /// Replaces `to` in one step.
     void rename(Path from, Path to) throws IOException;

@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /// Has the disk take a large file part by part while it is written, so that the last fsync has little left to do,
@@ -17,7 +16,7 @@ final class WriteBehind {
     private static final int NONE = -1;
 
     private final Path file;
-    private final FileChannel channel;
+    private final Volume.OpenFile open;
     private int descriptor = NONE;
 
     /// The disk has all before this.
@@ -26,9 +25,9 @@ final class WriteBehind {
     /// The disk was told to take all before this.
     private long begun;
 
-    WriteBehind(Path file, FileChannel channel) {
+    WriteBehind(Path file, Volume.OpenFile open) {
         this.file = file;
-        this.channel = channel;
+        this.open = open;
     }
 
     /// So much was written so far.
@@ -42,7 +41,7 @@ final class WriteBehind {
             descriptor = LinuxCalls.open(file);
         }
         if (descriptor < 0) {
-            channel.force(false);
+            open.sync();
         } else {
             LinuxCalls.beginWriting(descriptor, begun, length - begun);
             if (begun > stored) {

@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
 import io.redisreplicaset.datanode.persistence.aof.Seal;
 import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.FaultyVolume;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
 import io.redisreplicaset.datanode.replication.ReplicationId;

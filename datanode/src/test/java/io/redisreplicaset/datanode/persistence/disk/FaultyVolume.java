@@ -1,15 +1,14 @@
-package io.redisreplicaset.datanode.engine.aof;
+package io.redisreplicaset.datanode.persistence.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
-import io.redisreplicaset.datanode.persistence.disk.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,16 +22,19 @@ import java.util.stream.Stream;
 
 /// A file system that knows what a power cut would leave of it, and that refuses what a test tells it to. The files are
 /// really there, for those who read them.
-final class FaultyVolume implements Volume {
+public final class FaultyVolume implements Volume {
     private final Volume system = new SystemVolume(Runnable::run);
     private final Map<Path, Content> names = new HashMap<>();
     private final Map<Path, Content> syncedNames = new HashMap<>();
     private final Set<Path> unsyncedFolders = new HashSet<>();
 
     /// Is asked before each call, with its name.
-    Predicate<String> refuses = _ -> false;
+    public Predicate<String> refuses = _ -> false;
 
-    int syncs;
+    public int syncs;
+
+    /// Whether a write may begin elsewhere than at the end of its file.
+    public boolean allowsOverwrites;
 
     /// Bytes as characters.
     private static final class Content {
@@ -43,6 +45,10 @@ final class FaultyVolume implements Volume {
         final BitSet dropped = new BitSet();
 
         String torn() {
+            if (now.length() == synced.length() && !now.equals(synced)) {
+                int reached = Arrays.mismatch(now.toCharArray(), synced.toCharArray()) + 1;
+                return now.substring(0, reached) + synced.substring(reached);
+            }
             return now.length() > synced.length()
                     ? synced + now.substring(synced.length(), (synced.length() + now.length()) / 2)
                     : synced;
@@ -54,7 +60,7 @@ final class FaultyVolume implements Volume {
     }
 
     /// What may be found after a crash at this moment: each file with its content.
-    Set<Map<Path, String>> remains() {
+    public Set<Map<Path, String>> remains() {
         Set<Map<Path, String>> all = new HashSet<>();
         List<Function<Content, String>> losses =
                 List.of(file -> file.now, file -> file.synced, Content::torn, Content::zeroed);
@@ -142,14 +148,20 @@ final class FaultyVolume implements Volume {
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {
             int half = bytes.remaining() / 2;
-            append(bytes.slice(bytes.position(), half), position);
+            put(bytes.slice(bytes.position(), half), position);
             ask("write");
-            append(bytes.position(bytes.position() + half), position + half);
+            put(bytes.position(bytes.position() + half), position + half);
         }
 
-        private void append(ByteBuffer bytes, long position) throws IOException {
-            assertThat(position).as("where a write begins").isEqualTo(content.now.length());
-            content.now += StandardCharsets.ISO_8859_1.decode(bytes.duplicate());
+        private void put(ByteBuffer bytes, long position) throws IOException {
+            if (!allowsOverwrites) {
+                assertThat(position).as("where a write begins").isEqualTo(content.now.length());
+            }
+            String text = StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+            content.now = new StringBuilder(content.now)
+                    .replace((int) position, (int) position + text.length(), text)
+                    .toString();
+            content.dropped.clear((int) position, (int) position + text.length());
             file.write(bytes, position);
         }
 

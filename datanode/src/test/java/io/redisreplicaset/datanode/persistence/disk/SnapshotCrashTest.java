@@ -1,0 +1,124 @@
+package io.redisreplicaset.datanode.persistence.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Snapshots that replace one another, with each call to the file system refused, and a power cut before each call.
+final class SnapshotCrashTest {
+    private static final String NAME = "dump.rdb";
+    private static final List<String> VERSIONS = List.of("no file", "the first", "a longer second", "the third");
+
+    @TempDir
+    Path root = Path.of("");
+
+    private final class Life {
+        final Path folder = Files.createTempDirectory(root, "life");
+        final FaultyVolume volume = new FaultyVolume();
+        final DiskInTurns worker = new DiskInTurns();
+        final SnapshotDisk disk = new SnapshotDisk(volume, worker, Runnable::run, 4711);
+        int reported;
+        int failures;
+        int calls;
+
+        /// @param refused the number of the call that fails, or 0
+        Life(int refused) throws IOException {
+            volume.refuses = _ -> {
+                cutPower();
+                return ++calls == refused;
+            };
+        }
+
+        Life live(boolean isReceived) throws IOException {
+            for (int version = 1; version < VERSIONS.size(); version++) {
+                if (isReceived) {
+                    receive(version);
+                } else {
+                    save(version);
+                }
+                cutPower();
+            }
+            List<String> _ = disk.removeLeftovers(folder.toString());
+            assertThat(folder.toFile().list()).containsExactly(NAME);
+            return this;
+        }
+
+        void save(int version) {
+            SharedSnapshotFile file = disk.share(folder.toString());
+            file.keepAs(NAME);
+            try {
+                file.begin();
+                for (byte[] block : blocksOf(version)) {
+                    file.write(block, block.length);
+                }
+                file.end();
+                reported = version;
+            } catch (IOException refused) {
+                file.discard();
+                failures++;
+            }
+        }
+
+        /// A copy from the upstream is whole under a name of its own before it becomes the node's snapshot.
+        void receive(int version) {
+            String name = disk.temporaryName();
+            BackgroundSnapshotFile.Listener listener = new BackgroundSnapshotFile.Listener() {
+                @Override
+                public void hasRoomAgain() {}
+
+                @Override
+                public void committed() {
+                    disk.rename(
+                            folder.toString(),
+                            name,
+                            NAME,
+                            refusal -> refusal.ifPresentOrElse(this::failed, () -> reported = version));
+                }
+
+                @Override
+                public void failed(String reason) {
+                    failures++;
+                }
+            };
+            BackgroundSnapshotFile file = disk.createInBackground(folder.toString(), name, listener);
+            blocksOf(version).forEach(block -> file.add(Unpooled.wrappedBuffer(block)));
+            file.commit();
+            worker.run();
+        }
+
+        void cutPower() {
+            for (Map<Path, String> files : volume.remains()) {
+                assertThat(files.getOrDefault(folder.resolve(NAME), VERSIONS.getFirst()))
+                        .as("after call %d", calls)
+                        .isIn(VERSIONS.subList(reported, VERSIONS.size()));
+            }
+        }
+    }
+
+    private static List<byte[]> blocksOf(int version) {
+        String text = VERSIONS.get(version);
+        return List.of(Ascii.bytes(text.substring(0, 4)), Ascii.bytes(text.substring(4)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_snapshot_is_always_whole_and_never_older_than_was_reported(boolean isReceived) throws IOException {
+        Life undisturbed = new Life(0).live(isReceived);
+        assertThat(undisturbed.reported).isEqualTo(VERSIONS.size() - 1);
+
+        for (int call = 1; call <= undisturbed.calls; call++) {
+            assertThat(new Life(call).live(isReceived).failures)
+                    .as("call %d is refused", call)
+                    .isOne();
+        }
+    }
+}
