@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.persistence.aof.CommandReader;
 import io.redisreplicaset.datanode.persistence.aof.Seal;
+import io.redisreplicaset.datanode.persistence.aof.UnsoundEnd;
 import io.redisreplicaset.datanode.persistence.disk.AofFolder;
 import io.redisreplicaset.datanode.persistence.disk.AofPart;
 import java.io.IOException;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Drops the data and loads all parts of the append-only file, in slices between the turns of the loop.
 ///
 /// The end of the last part may be torn, since the process or the power went in the middle of a write. With
-/// `aof-load-truncated` that end is cut off. Any other damage is refused, and the files stay as they are.
+/// `aof-load-truncated` that end is cut off. A member also cuts off an end in which a power cut has left holes. Any
+/// other damage is refused, and the files stay as they are.
 final class AofReplay {
     /// The file can't be loaded.
     static final class Failure extends Exception {
@@ -78,7 +80,19 @@ final class AofReplay {
         AofPart part = parts.get(index);
         PartReplay replay = present == null ? new PartReplay(core, file.ports, part) : present;
         present = replay;
-        CommandReader read = replay.turn();
+        CommandReader read;
+        try {
+            read = replay.turn();
+        } catch (Failure failure) {
+            if (failure.lacksMemory || !endsInPowerCut(part, replay.reader())) {
+                throw failure;
+            }
+            closePart();
+            index++;
+            cut(part, replay.reader().sealedOffset());
+            beginAgain();
+            return false;
+        }
         long all = parts.stream().mapToLong(AofPart::bytes).sum();
         core.loadProgress().reached((int) ((bytesBefore + replay.offset()) * 100 / (all + 1)));
         if (read != null) {
@@ -101,12 +115,27 @@ final class AofReplay {
         }
         cut(part, soundBytes);
         if (isOfSet && read.hasUnsealedCommands()) {
-            core.log().notice("Commands of that end have run already: the file is loaded once more");
-            parts = survey(file);
-            index = 0;
-            bytesBefore = 0;
-            dropData();
+            beginAgain();
         }
+    }
+
+    /// Only a member seals every write, so only there the end is known to begin with a header.
+    private boolean endsInPowerCut(AofPart part, CommandReader read) throws IOException {
+        UnsoundEnd end = read.unsoundEnd().orElse(null);
+        if (end == null || !file.ports.isMember() || index < parts.size() - 1) {
+            return false;
+        }
+        // A member loads only at its start, when nobody is served.
+        part.readFrom(read.sealedOffset(), end::feed);
+        return end.isOfPowerCut();
+    }
+
+    private void beginAgain() throws IOException {
+        core.log().notice("Commands of that end may have run already: the file is loaded once more");
+        parts = survey(file);
+        index = 0;
+        bytesBefore = 0;
+        dropData();
     }
 
     private void cut(AofPart part, long soundBytes) throws IOException, Failure {

@@ -69,6 +69,10 @@ final class PartReplay {
         return snapshot == null ? reader.offset() : snapshot.bytesLoaded();
     }
 
+    CommandReader reader() {
+        return reader;
+    }
+
     Optional<Seal> sealOfSnapshot() {
         return facts.place()
                 .map(place -> new Seal(

@@ -140,9 +140,14 @@ public final class CommandReader {
     ///
     /// @throws AofFormatException the file only seems to be torn: a damaged length reaches over a whole write
     public void endOfBytes() throws AofFormatException {
-        if (seals.isSealIn(buffer, at, end)) {
+        if (!seals.writeEndsBehind(fileBytes) && seals.isSealIn(buffer, at, end)) {
             throw new AofFormatException(offset, "the end of what begins there", "a checksum line inside of it");
         }
+    }
+
+    /// A judge of the bytes from [#sealedOffset] on; empty where the file has no headers to judge by.
+    public Optional<UnsoundEnd> unsoundEnd() {
+        return lastSeal().filter(_ -> seals.lastWriteHadHeader()).map(last -> new UnsoundEnd(last, sealedOffset));
     }
 
     /// Where the next command begins.

@@ -6,6 +6,7 @@ package io.redisreplicaset.datanode.persistence.aof;
 /// ```
 ///   #RRS-HISTORY:<replication id>                  where the id or the marker is not that of the seal before
 ///   #RRS-EPOCH:<marker>                            in pieces: Redis reads no annotation of more than 1023 bytes
+///   #RRS-WRITE:<bytes> <zeros> <fsynced> <sum>     see WriteHeader
 ///   …the commands of one write to the disk…
 ///   #RRS-AT:<offset> <database> <vouches> <sum>    CRC-32C of all since the last seal, or from HISTORY on
 /// ```

@@ -24,6 +24,11 @@ final class SealReader {
     private String replicationId = "";
     private String marker = "";
 
+    // The header of the write that is being read. It is parsed only where the file ends in that write.
+    private String headerLine = "";
+    private long headerOffset;
+    private boolean lastWriteHadHeader;
+
     void command(byte[] bytes, int from, int length) {
         if (!replicationId.isEmpty()) {
             sum.update(bytes, from, length);
@@ -41,7 +46,14 @@ final class SealReader {
             sum.update(bytes, from, at.start(4));
             return checked(at, offset);
         }
-        if (line.startsWith(Seal.HISTORY)) {
+        if (!replicationId.isEmpty() && line.indexOf(0) >= 0) {
+            // Zeros may have swallowed the seal that would find them.
+            throw new AofFormatException(offset, "an annotation of text", "zeros");
+        }
+        if (line.startsWith(WriteHeader.WORD)) {
+            headerLine = line;
+            headerOffset = offset;
+        } else if (line.startsWith(Seal.HISTORY)) {
             replicationId = require(HISTORY, line, offset).group(1);
             marker = "";
             sum.reset();
@@ -58,6 +70,8 @@ final class SealReader {
             throw new AofFormatException(offset, "checksum " + at.group(4) + " of the commands before it", found);
         }
         sum.reset();
+        lastWriteHadHeader = !headerLine.isEmpty();
+        headerLine = "";
         return new Seal(
                 replicationId,
                 Long.parseLong(at.group(1)),
@@ -72,6 +86,16 @@ final class SealReader {
             throw new AofFormatException(offset, "a place in the history", "'" + line.strip() + "'");
         }
         return matcher;
+    }
+
+    boolean lastWriteHadHeader() {
+        return lastWriteHadHeader;
+    }
+
+    /// Whether the write that is being read says of itself that it ends behind this offset.
+    boolean writeEndsBehind(long offset) {
+        WriteHeader header = WriteHeader.parse(headerLine, headerOffset);
+        return header != null && headerOffset + headerLine.length() + header.bytes() > offset;
     }
 
     /// Whether a seal was written to its end somewhere in these bytes.

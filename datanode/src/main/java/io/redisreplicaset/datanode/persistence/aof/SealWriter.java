@@ -12,27 +12,55 @@ import org.jspecify.annotations.Nullable;
 public final class SealWriter {
     private static final int MARKER_CHARS_A_LINE = 200;
 
+    /// A checksum and the end of its line.
+    private static final int SUM_BYTES = 10;
+
     private SealWriter() {}
 
     /// @param before the seal with which the file ends; null where it ends otherwise, or that is not known
     /// @param seal null for none
+    /// @param offset the length of the file
+    /// @param syncedOffset how much of the file is fsynced
     /// @return all that is to be appended
-    public static List<byte[]> sealed(@Nullable Seal before, List<byte[]> commands, @Nullable Seal seal) {
+    public static List<byte[]> sealed(
+            @Nullable Seal before, List<byte[]> commands, @Nullable Seal seal, long offset, long syncedOffset) {
         if (seal == null || (commands.isEmpty() && seal.equals(before))) {
             return commands;
         }
-        List<byte[]> all = new ArrayList<>(commands.size() + 3);
+        List<byte[]> all = new ArrayList<>(commands.size() + 4);
         if (before == null
                 || !before.replicationId().equals(seal.replicationId())
                 || !before.marker().equals(seal.marker())) {
             all.add(opening(seal));
         }
+        byte[] place = Ascii.bytes(Seal.AT + seal.offset() + " " + seal.database() + (seal.vouches() ? " 1 " : " 0 "));
+        long headerOffset = offset + (all.isEmpty() ? 0 : all.getFirst().length);
+        all.add(header(commands, place.length + SUM_BYTES, syncedOffset).lineAt(headerOffset));
         all.addAll(commands);
-        all.add(Ascii.bytes(Seal.AT + seal.offset() + " " + seal.database() + (seal.vouches() ? " 1 " : " 0 ")));
+        all.add(place);
         CRC32C sum = new CRC32C();
         all.forEach(sum::update);
         all.add(Ascii.bytes(HexFormat.of().toHexDigits((int) sum.getValue()) + "\r\n"));
         return all;
+    }
+
+    private static WriteHeader header(List<byte[]> commands, int sealBytes, long syncedOffset) {
+        long bytes = sealBytes;
+        long zeros = 0;
+        for (byte[] piece : commands) {
+            bytes += piece.length;
+            zeros += zerosIn(piece);
+        }
+        return new WriteHeader(bytes, zeros, syncedOffset);
+    }
+
+    private static int zerosIn(byte[] piece) {
+        int zeros = 0;
+        for (byte each : piece) {
+            // Without a branch: every byte of the file passes here.
+            zeros += ((each & 0xff) - 1) >>> 31;
+        }
+        return zeros;
     }
 
     private static byte[] opening(Seal seal) {

@@ -10,6 +10,7 @@
 /// |---|---|
 /// | [Manifest], [ManifestText] | the list of parts; the same as text |
 /// | [Seal], [SealWriter], `SealReader` | annotations that tell the place in the history, and check what they follow |
+/// | `WriteHeader`, [UnsoundEnd] | the annotation before each write; tells by it a power cut from damage |
 /// | [CommandReader] | reads the commands of one part |
 /// | [CommandWriter], `StreamRebuild` | writes data as the commands that make them |
 /// | [AofFormatException] | bytes that are not what they should be |

@@ -164,6 +164,8 @@ public final class AofFolder {
         Path last = folder.resolve(manifest.increments().getLast().name());
         increment = open(last, Files.size(last));
         isListed = true;
+        // The last write of that process must be on the disk before another one follows it.
+        increment.sync();
         count();
     }
 

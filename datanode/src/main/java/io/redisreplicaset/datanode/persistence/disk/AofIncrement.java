@@ -13,6 +13,7 @@ final class AofIncrement {
     private final Volume.OpenFile file;
     private final ByteBuffer block;
     private long length;
+    private long syncedLength;
     private @Nullable Seal lastSeal;
 
     /// A write has failed, and what it left behind `length` could not be cut off yet.
@@ -33,9 +34,10 @@ final class AofIncrement {
     void append(List<byte[]> commands, @Nullable Seal seal, boolean syncs) throws IOException {
         try {
             mend();
-            long end = write(SealWriter.sealed(lastSeal, commands, seal));
+            long end = write(SealWriter.sealed(lastSeal, commands, seal, length, syncedLength));
             if (syncs) {
                 sync();
+                syncedLength = end;
             }
             length = end;
             lastSeal = seal;
@@ -87,6 +89,7 @@ final class AofIncrement {
     void sync() throws UncertainDiskException {
         try {
             file.sync();
+            syncedLength = length;
         } catch (IOException refused) {
             throw new UncertainDiskException(refused);
         }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 
 /// A part of the append-only file, as it was found on the disk.
 ///
@@ -22,6 +23,15 @@ public record AofPart(Path folder, String name, long bytes, long writtenBytes, b
                     folder, name, file.size(), withoutZeros(file), head.startsWith("REDIS") || head.equals("VALKEY"));
         } catch (IOException refused) {
             throw new IOException(name + " can't be read: " + DiskReason.of(refused), refused);
+        }
+    }
+
+    /// Hands over the bytes from `offset` to the end, block after block. Waits for the disk.
+    public void readFrom(long offset, Consumer<byte[]> taker) throws IOException {
+        try (FileChannel file = FileChannel.open(folder.resolve(name), StandardOpenOption.READ)) {
+            for (long from = offset; from < bytes; from += BLOCK_BYTES) {
+                taker.accept(read(file, from, (int) Math.min(BLOCK_BYTES, bytes - from)));
+            }
         }
     }
 

@@ -25,7 +25,8 @@ final class CommandReaderTest {
         for (String command : commands) {
             out.request(Request.of(command.split(" ", -1)));
         }
-        SealWriter.sealed(before, List.of(out.toBytes()), seal).forEach(file::writeBytes);
+        SealWriter.sealed(before, List.of(out.toBytes()), seal, file.size(), file.size())
+                .forEach(file::writeBytes);
         return file.size();
     }
 

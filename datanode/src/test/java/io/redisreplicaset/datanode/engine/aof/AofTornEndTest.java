@@ -1,0 +1,134 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Ends of the append-only file that look like damage and are none, and the reverse.
+final class AofTornEndTest {
+    private static final int SECTOR = 512;
+    private static final String LONG = "x".repeat(3 * SECTOR);
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private Path increment() {
+        return folder.resolve("appendonlydir/appendonly.aof.1.incr.aof");
+    }
+
+    /// @return the file behind that write
+    private byte[] write(AofNode node, String... commands) throws IOException {
+        node.client.sendTogether(commands);
+        node.pass(2);
+        return Files.readAllBytes(increment());
+    }
+
+    private void startsWithFirstWrite(byte[] bytes, boolean isVouchedFor) throws IOException {
+        Files.write(increment(), bytes);
+        AofNode again = AofNode.member(folder);
+        assertThat(again.ask("MGET a b")).as(again.log()).startsWith("[\"1\", ").doesNotContain("x");
+        assertThat(again.start.isVouchedFor()).isEqualTo(isVouchedFor);
+        again.end();
+    }
+
+    private void isRefused(byte[] bytes, String... configuration) throws IOException {
+        Files.write(increment(), bytes);
+        AofNode again = AofNode.member(folder, configuration);
+        assertThat(again.hasExited).as(again.log()).isTrue();
+        assertThat(increment()).hasBinaryContent(bytes);
+        again.end();
+    }
+
+    /// The sector in which `from` lies has nothing from there on.
+    private static byte[] blank(byte[] whole, int from) {
+        byte[] bytes = whole.clone();
+        Arrays.fill(bytes, from, Math.min(bytes.length, nextSector(from)), (byte) 0);
+        return bytes;
+    }
+
+    private static int nextSector(int offset) {
+        return (offset / SECTOR + 1) * SECTOR;
+    }
+
+    @Test
+    void a_torn_value_may_look_like_a_seal() throws IOException {
+        AofNode node = AofNode.member(folder);
+        write(node, "INCR a");
+        byte[] whole = write(node, "SET b x\r\n#RRS-AT:1\r\n" + LONG);
+
+        startsWithFirstWrite(Arrays.copyOf(whole, whole.length - SECTOR), true);
+    }
+
+    @Test
+    void any_sectors_of_the_last_write_may_be_missing() throws IOException {
+        AofNode node = AofNode.member(folder);
+        int sound = write(node, "INCR a").length;
+        byte[] whole = write(node, "INCR a", "SET b " + LONG, "RENAME b " + LONG.substring(SECTOR), "INCR a");
+        int first = sound / SECTOR;
+        int sectors = (whole.length - 1) / SECTOR - first + 1;
+
+        for (int missing = 1; missing < 1 << sectors; missing++) {
+            byte[] bytes = whole;
+            for (int i = 0; i < sectors; i++) {
+                bytes = ((missing >> i) & 1) == 0 ? bytes : blank(bytes, Math.max(sound, (first + i) * SECTOR));
+            }
+            startsWithFirstWrite(bytes, true);
+        }
+        isRefused(blank(whole, sound), "aof-load-truncated no");
+    }
+
+    @Test
+    void a_command_may_fail_over_a_missing_sector_before_the_checksum_is_read() throws IOException {
+        AofNode node = AofNode.member(folder);
+        int sound = write(node, "INCR a").length;
+        byte[] whole = write(node, "SET " + LONG + " x", "RENAME " + LONG + " b");
+
+        startsWithFirstWrite(blank(whole, nextSector(sound) + SECTOR), true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_missing_sector_is_damage_once_a_later_write_tells_of_its_fsync(boolean isFirstSector) throws IOException {
+        AofNode node = new AofNode(folder, true, "appendfsync everysec");
+        node.vouches = false;
+        int sound = write(node.started(), "INCR a").length;
+        write(node, "SET b " + LONG);
+        byte[] beforeSync = write(node, "INCR a");
+        node.pass(1000);
+        byte[] afterSync = write(node, "INCR a");
+        int hole = isFirstSector ? sound : nextSector(sound);
+
+        startsWithFirstWrite(blank(beforeSync, hole), false);
+        isRefused(blank(afterSync, hole));
+    }
+
+    @Test
+    void a_missing_sector_that_reaches_from_an_acked_write_into_the_last_one_is_damage() throws IOException {
+        AofNode node = AofNode.member(folder);
+        int acked = write(node, "SET b " + LONG).length;
+
+        isRefused(blank(write(node, "SET b " + LONG), nextSector(acked) - SECTOR));
+    }
+
+    @Test
+    void zeros_in_a_value_do_not_excuse_a_flipped_bit() throws IOException {
+        AofNode node = AofNode.member(folder);
+        int sound = write(node, "INCR a").length;
+        byte[] whole = write(node, "SET b x" + "\0".repeat(3 * SECTOR) + "x");
+
+        for (int at = sound; at < whole.length; at++) {
+            if (whole[at] != 0) {
+                byte[] bytes = whole.clone();
+                bytes[at] ^= (byte) Integer.lowestOneBit(bytes[at]);
+                isRefused(bytes);
+            }
+        }
+    }
+}
