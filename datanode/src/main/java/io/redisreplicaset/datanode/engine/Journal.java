@@ -36,6 +36,7 @@ public final class Journal {
     private long stampedSeconds;
     private long position;
     private long countedBytes;
+    private boolean awaitsCopy;
 
     // What the file asks for.
     private boolean isOn;
@@ -101,6 +102,7 @@ public final class Journal {
             append(changes > 1 && !separately);
             recount();
             position++;
+            awaitsCopy &= !isOfClient;
             if (isOfClient && (holdsReplies || isCongested())) {
                 replies.awaitJournal(position);
             }
@@ -153,6 +155,16 @@ public final class Journal {
     /// Whether commands come from the file: no key expires or is evicted meanwhile, since a later command may need it.
     public boolean isReplaying() {
         return isReplaying;
+    }
+
+    /// Whether a failed copy has left the node empty, so that the old file is worth more than a new base. A client's
+    /// write ends that, since it has to reach the disk.
+    public boolean awaitsCopy() {
+        return awaitsCopy;
+    }
+
+    public void awaitsCopy(boolean value) {
+        awaitsCopy = value;
     }
 
     /// Changes that are not written yet, whether they were taken or not.

@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /// Upstreams that say what no upstream should: the replica says so once a try, keeps its data, and tries again.
@@ -248,5 +250,32 @@ final class HostileUpstreamIT {
     @Test
     void commands_that_would_steer_the_node() throws IOException {
         breaksOff("'ERR 'shutdown' can't be a part of the history'", SET + "*1\r\n$8\r\nSHUTDOWN\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_failed_copy_leaves_the_append_only_file_alone_unless_the_node_is_promoted(boolean isPromoted)
+            throws IOException {
+        // The copy passes the first check, and fails when the old data are gone: it has one key twice.
+        String copy = "REDIS0009\376\0" + "\0\1k\1v".repeat(2) + "\377" + "\0".repeat(8);
+        Script script =
+                (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 0\r\n$" + copy.length() + "\r\n" + copy)
+                        .await(1);
+        try (Impostor impostor = new Impostor(script);
+                Server node = Program.NODE.start(folder, "node", "--appendonly", "yes");
+                Jedis client = node.client()) {
+            client.set("mine", "value");
+            client.replicaof("127.0.0.1", impostor.port());
+            node.awaitLog("That was not the first failure");
+            if (isPromoted) {
+                client.replicaofNoOne();
+            }
+            node.shutDown();
+        }
+
+        try (Server node = Program.NODE.start(folder, "node", "--appendonly", "yes");
+                Jedis client = node.client()) {
+            assertThat(client.exists("mine")).isEqualTo(!isPromoted);
+        }
     }
 }

@@ -81,7 +81,7 @@ final class AofRewrites {
 
     /// Whether a rewrite runs, or begins in a moment.
     boolean isInProgress() {
-        return running != null || (isAsked && !walks.isTaken() && !core.isLoading());
+        return running != null || (isAsked && !walks.isTaken() && hasData());
     }
 
     void ask() {
@@ -100,7 +100,12 @@ final class AofRewrites {
     // ------------------------------------------------------------------ when
 
     private boolean mayBegin() {
-        return running == null && walks.isIdle() && !core.isLoading();
+        return running == null && walks.isIdle() && hasData();
+    }
+
+    /// Whether what is in memory may take the place of the file.
+    boolean hasData() {
+        return !core.isLoading() && (writer.isNew() || !core.journal().awaitsCopy());
     }
 
     void tick(long nowNanos) {

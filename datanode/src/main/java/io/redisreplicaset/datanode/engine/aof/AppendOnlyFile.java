@@ -136,6 +136,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, Info
             }
             writer.folder(configuredFolder());
         }
+        core.journal().awaitsCopy(false);
         rewrites.ask();
         boolean begins = rewrites.isInProgress() && !isInTransaction;
         return "Background append only file rewriting " + (begins ? "started" : "scheduled");
@@ -187,7 +188,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, Info
 
     @Override
     public void flushForExit(boolean mayWriteBase) {
-        boolean writesBase = mayWriteBase && !writer.isNew() && !core.isLoading();
+        boolean writesBase = mayWriteBase && !writer.isNew() && rewrites.hasData();
         if (writer.stage() == Stage.LISTED) {
             flush();
         }

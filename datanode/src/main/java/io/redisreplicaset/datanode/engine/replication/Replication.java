@@ -233,6 +233,7 @@ public final class Replication
             return;
         }
         follower().unfollow();
+        core.journal().awaitsCopy(false);
         lineage.promoted();
         roster.dropAll();
         roster.nobodySince(core.clock().nanos());

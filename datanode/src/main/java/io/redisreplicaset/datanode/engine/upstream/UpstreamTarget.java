@@ -77,6 +77,7 @@ final class UpstreamTarget {
     void filled(LoadedFacts facts) {
         show();
         core.awaitsCopy(false);
+        core.journal().awaitsCopy(false);
         int database = facts.place().map(HistoryPlace::streamDatabase).orElse(0);
         if (id.isEmpty()) {
             lineage.replacedByNameless();
@@ -100,6 +101,8 @@ final class UpstreamTarget {
             core.dropData();
             if (membership.isMember()) {
                 membership.historyGivenUp();
+            } else {
+                core.journal().awaitsCopy(true);
             }
         }
     }
