@@ -112,6 +112,20 @@ final class FailoverIT {
     }
 
     @Test
+    void a_forced_target_that_lacked_writes_gives_its_lost_answer_again() throws IOException {
+        attached(Pairing.NODE_OF_REDIS, (master, replica, toMaster, toReplica) -> {
+            String id = master.info("master_replid");
+            String ahead = "" + (Long.parseLong(master.info("master_repl_offset")) + 100);
+            assertThat(toReplica.say("PSYNC", id, ahead, "FAILOVER")).startsWith("FULLRESYNC");
+
+            try (Wire again = replica.wire()) {
+                assertThat(again.say("PSYNC", id, ahead, "FAILOVER"))
+                        .startsWith("FULLRESYNC " + replica.info("master_replid"));
+            }
+        });
+    }
+
+    @Test
     void a_master_does_not_follow_its_own_replica_before_that_is_promoted() throws IOException {
         attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
             master.follow(replica);

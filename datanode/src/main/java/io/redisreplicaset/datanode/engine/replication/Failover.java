@@ -46,6 +46,9 @@ final class Failover {
     private final UpstreamFollower follower;
     private Stage stage = new Stage.None();
 
+    /// The offset in the request on which this node took over. After FORCE it is ahead of what this node had.
+    private String grantedOffset = "";
+
     Failover(
             EngineCore core,
             Engine engine,
@@ -233,6 +236,7 @@ final class Failover {
                 && !in.text(1).equalsIgnoreCase(lineage.history().id().hex())) {
             throw new ErrorReply("ERR PSYNC FAILOVER replid must match my replid.");
         }
+        grantedOffset = in.text(2);
         replication.promote();
     }
 
@@ -240,6 +244,7 @@ final class Failover {
     private boolean hasTakenOver(Invocation in) {
         return lineage.history().id2().isPresent()
                 && in.text(1).equalsIgnoreCase(lineage.secondId())
-                && in.whole(2) == lineage.history().secondOffset();
+                && (in.whole(2) == lineage.history().secondOffset()
+                        || in.text(2).equals(grantedOffset));
     }
 }
