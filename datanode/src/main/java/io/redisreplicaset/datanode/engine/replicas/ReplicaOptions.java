@@ -29,6 +29,9 @@ public final class ReplicaOptions {
         /// The upstream wants to know how far this node is.
         void ackWanted();
 
+        /// A replica, or a node behind it, wants to know whether it is in a cycle.
+        void probed(String probe);
+
         /// A member introduced itself.
         ///
         /// @return the whole reply
@@ -111,6 +114,9 @@ public final class ReplicaOptions {
                     && in.request().isLong(index + 3);
             peer.syncedOffset = hasFile ? in.request().asLong(index + 3) : -1;
             effects.acked(peer, in.request().asLong(index + 1));
+            if (in.is(in.count() - 2, "probe")) {
+                effects.probed(in.text(in.count() - 1));
+            }
         }
     }
 

@@ -87,7 +87,11 @@ public final class Replication
 
     /// What could not be there when this was made.
     private record Connected(
-            UpstreamFollower follower, ReplicationInfo info, SetReplication ofTheSet, Failover failover) {}
+            UpstreamFollower follower,
+            ReplicationInfo info,
+            SetReplication ofTheSet,
+            Failover failover,
+            CycleProbes cycles) {}
 
     public Replication(EngineCore core, Ports ports) {
         this.core = core;
@@ -113,7 +117,8 @@ public final class Replication
                 follower,
                 new ReplicationInfo(core, lineage, roster, follower, failover, this::writesHistory),
                 new SetReplication(core, lineage, roster, follower, this::becomeReplica),
-                failover);
+                failover,
+                new CycleProbes(core.runId(), roster, follower));
     }
 
     public LinkReport link() {
@@ -295,6 +300,11 @@ public final class Replication
     }
 
     @Override
+    public void probed(String probe) {
+        connected().cycles().received(probe);
+    }
+
+    @Override
     public void ackWanted() {
         follower().ackWanted();
     }
@@ -450,6 +460,7 @@ public final class Replication
     public void endOfTurn(long nowNanos) {
         connected().failover().endOfTurn(nowNanos);
         follower().endOfTurn(nowNanos);
+        connected().cycles().endOfTurn();
         snapshots.serve(nowNanos);
         if (acksAreWanted) {
             acksAreWanted = false;

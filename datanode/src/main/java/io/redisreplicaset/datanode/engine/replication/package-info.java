@@ -6,6 +6,7 @@
 /// | [MemberReplication] | what a set's membership has replication do |
 /// | [SetReplication] | does that, in place of `REPLICAOF` |
 /// | [Failover] | FAILOVER: a master of no set changes places with a replica |
+/// | [CycleProbes] | finds a cycle that is made of replicas alone |
 /// | [ReplicationInfo] | INFO replication, and ROLE |
 @NullMarked
 package io.redisreplicaset.datanode.engine.replication;

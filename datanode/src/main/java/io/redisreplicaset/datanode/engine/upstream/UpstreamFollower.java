@@ -415,10 +415,27 @@ public final class UpstreamFollower {
         voice.wantAck();
     }
 
+    /// Members take no part: their coordinator says who follows whom.
+    public void sendProbe(String probe) {
+        if (!membership.isMember()) {
+            ack(probe);
+        }
+    }
+
+    public void leaveCycle() {
+        if (link.isConnected() && !membership.isMember()) {
+            feed(new LinkEvent.InCycle());
+        }
+    }
+
     private void ack() {
+        ack("");
+    }
+
+    private void ack(String probe) {
         UpstreamConnection open = connection;
         if (open != null && link.isConnected() && !link.isOldProtocol()) {
-            voice.ack(open, lineage.offset(), link.upstreamIsMember());
+            voice.ack(open, lineage.offset(), link.upstreamIsMember(), probe);
             link.acked(core.clock().nanos());
         }
     }

@@ -80,17 +80,23 @@ final class UpstreamVoice {
     }
 
     /// Acks the offset; to a member of the set also in its own way, which says what history that offset is of.
-    void ack(UpstreamConnection to, long offset, boolean isMember) {
+    ///
+    /// @param probe of a node that looks for a cycle; empty for none
+    void ack(UpstreamConnection to, long offset, boolean isMember, String probe) {
         isAckWanted = false;
         writer.clear();
         long syncedOffset = core.journal().file().syncedOffset();
-        writer.array(syncedOffset < 0 ? 3 : 5);
+        writer.array((syncedOffset < 0 ? 3 : 5) + (probe.isEmpty() ? 0 : 2));
         writer.bulk("REPLCONF");
         writer.bulk("ACK");
         writer.bulk(offset);
         if (syncedOffset >= 0) {
             writer.bulk("FACK");
             writer.bulk(syncedOffset);
+        }
+        if (!probe.isEmpty()) {
+            writer.bulk("PROBE");
+            writer.bulk(probe);
         }
         if (isMember) {
             membership.ack().ifPresent(this::writeMemberAck);

@@ -20,7 +20,7 @@ final class Handshake {
         record Failed(String why) implements Step {}
     }
 
-    private static final Step CYCLE =
+    static final Step.Failed CYCLE =
             new Step.Failed("MASTER replicates from this node, directly or by way of others: a cycle is not followed");
 
     private final LinkActions actions;

@@ -51,6 +51,9 @@ public sealed interface LinkEvent {
     /// @param what in words that go on after "this node"
     record Unapplied(String what) implements LinkEvent {}
 
+    /// The upstream has turned out to replicate from this node.
+    record InCycle() implements LinkEvent {}
+
     /// The connection is closed.
     record Closed() implements LinkEvent {}
 

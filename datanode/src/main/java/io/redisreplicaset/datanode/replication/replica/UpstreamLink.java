@@ -132,6 +132,10 @@ public final class UpstreamLink {
             case LinkEvent.SnapshotInPlace() -> snapshotInPlace(nowNanos);
             case LinkEvent.Broken(String why) -> giveUp(why, nowNanos);
             case LinkEvent.Unapplied(String what) -> unapplied(what, nowNanos);
+            case LinkEvent.InCycle() -> {
+                retryDelayNanos = LONGEST_RETRY_NANOS;
+                giveUp(Handshake.CYCLE.why(), nowNanos);
+            }
             case LinkEvent.Closed closed -> closed(closed, nowNanos);
             case LinkEvent.Tick(long silenceNanos) -> tick(silenceNanos, nowNanos);
         }

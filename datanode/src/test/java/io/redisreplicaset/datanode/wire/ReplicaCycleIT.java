@@ -1,0 +1,43 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replicas of no set that are told to follow one another in a circle.
+final class ReplicaCycleIT {
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void a_replica_leaves_the_cycle_that_it_has_closed_until_another_is_promoted() throws IOException {
+        try (Server master = Program.REDIS.start(folder, "master");
+                Server a = Program.NODE.start(folder, "a");
+                Server b = Program.NODE.start(folder, "b");
+                Server c = Program.NODE.start(folder, "c");
+                Wire toA = a.wire();
+                Wire toC = c.wire()) {
+            a.follow(master);
+            b.follow(a);
+            c.follow(b);
+            c.awaitSyncedWith(master);
+            toA.say("CLIENT", "KILL", "TYPE", "master");
+            master.awaitInfo("sync_partial_ok", "1");
+            a.awaitSyncedWith(master);
+            assertThat(a.log()).doesNotContain("a cycle");
+
+            a.follow(c);
+
+            a.awaitLog("a cycle is not followed");
+            a.awaitInfo("master_link_status", "down");
+            toC.say("REPLICAOF", "NO", "ONE");
+            toC.say("SET", "key", "value");
+            b.awaitSyncedWith(c);
+            assertThat(b.digest()).isEqualTo(c.digest());
+            assertThat(master.log()).as("Redis passes over a probe").doesNotContain("generated a reply");
+        }
+    }
+}
