@@ -62,7 +62,10 @@ final class NodeStatusReader {
                         map.flag("writesOpen", false), map.flag("paused", false), map.whole("committedEpoch", 0)),
                 link(map),
                 new NodeStatus.Disk(
-                        map.flag("canPromise", true), map.text("diskError", ""), map.flag("awaitsDisk", false)),
+                        map.flag("canPromise", true),
+                        map.text("diskError", ""),
+                        map.flag("awaitsDisk", false),
+                        inSteps(map.whole("savedPercent", 100))),
                 map.flag("shuttingDown", false),
                 (int) map.whole("priority", DEFAULT_PRIORITY),
                 map.has("peers") ? peers(map) : List.of());
@@ -88,9 +91,12 @@ final class NodeStatusReader {
                 map.text("upstreamError", ""));
     }
 
-    /// In steps of ten: each of them is written to the set's resource.
     private static int loadedPercent(StatusMap map) throws StatusMap.MissingField {
-        long percent = map.whole("loadedPercent", map.flag("loading", false) ? 0 : 100);
+        return inSteps(map.whole("loadedPercent", map.flag("loading", false) ? 0 : 100));
+    }
+
+    /// In steps of ten: each of them is written to the set's resource.
+    private static int inSteps(long percent) {
         return Math.clamp(percent / 10 * 10, 0, 100);
     }
 

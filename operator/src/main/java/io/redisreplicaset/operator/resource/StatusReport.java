@@ -31,7 +31,7 @@ public final class StatusReport {
         StatusBuilder builder = status.toBuilder()
                 .observedGeneration(generation)
                 .phase(step.phase())
-                .phaseReason(step.phaseReason() + troubles(view) + loading(view))
+                .phaseReason(step.phaseReason() + troubles(view) + progress(view))
                 .replicas(nodes.size())
                 .readyReplicas((int) view.wantedNodes().stream()
                         .filter(ObservedNode::isReady)
@@ -67,22 +67,27 @@ public final class StatusReport {
                 .collect(Collectors.joining());
     }
 
-    /// Where data is not all there yet, how far it is: after a restart with much of it that takes a while.
-    private static String loading(ClusterView view) {
+    /// How far loads and long saves are: with much data they take a while.
+    private static String progress(ClusterView view) {
         return view.wantedNodes().stream()
-                .map(node -> loading(node.status()).map(progress -> "; " + node.name() + ": " + progress))
+                .map(node -> progress(node.status()).map(progress -> "; " + node.name() + ": " + progress))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining());
     }
 
-    private static Optional<String> loading(Fact<NodeStatus> status) {
+    private static Optional<String> progress(Fact<NodeStatus> status) {
         return switch (status) {
             case Fact.Known<NodeStatus>(NodeStatus known, Instant _) ->
                 Optional.of(known.history().loadedPercent() + " % of the data is loaded")
-                        .filter(_ -> known.history().loadedPercent() < 100);
+                        .filter(_ -> known.history().loadedPercent() < 100)
+                        .or(() -> saving(known.disk()));
             case Fact.Unknown<NodeStatus> unknown ->
                 Optional.of(unknown.progress()).filter(text -> !text.isEmpty());
         };
+    }
+
+    private static Optional<String> saving(NodeStatus.Disk disk) {
+        return Optional.of(disk.savedPercent() + " % of the data is saved").filter(_ -> disk.savedPercent() < 100);
     }
 
     private static DataNodeStatus node(ClusterView view, ObservedNode node) {

@@ -60,7 +60,8 @@ public record NodeStatus(
     /// @param canPromise it takes a promise now, as a full one still does
     /// @param error what it refuses, in plain words; empty where all is well
     /// @param isAwaited with QuorumFsync: some of its writes are not fsynced, and do not count yet
-    public record Disk(boolean canPromise, String error, boolean isAwaited) {}
+    /// @param savedPercent how far a long save is, in steps of ten; 100 where none runs
+    public record Disk(boolean canPromise, String error, boolean isAwaited, int savedPercent) {}
 
     public NodeStatus {
         peers = List.copyOf(peers);

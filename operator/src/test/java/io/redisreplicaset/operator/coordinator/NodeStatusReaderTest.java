@@ -55,7 +55,7 @@ final class NodeStatusReaderTest {
                                 -1,
                                 true,
                                 "could not apply 'hset' of its master"),
-                        new NodeStatus.Disk(true, "", false),
+                        new NodeStatus.Disk(true, "", false, 60),
                         false,
                         100,
                         List.of(
@@ -130,7 +130,7 @@ final class NodeStatusReaderTest {
                                 new NodeStatus.Marker(2, 1, List.of(), 0), 1234567890123L, false, false, 100),
                         new NodeStatus.Writes(false, false, 0),
                         new NodeStatus.Link(Optional.empty(), LinkStatus.NONE, -1, false, ""),
-                        new NodeStatus.Disk(true, "", false),
+                        new NodeStatus.Disk(true, "", false, 100),
                         false,
                         100,
                         List.of()));
@@ -288,6 +288,7 @@ final class NodeStatusReaderTest {
         fields.put("priority", whole(100));
         fields.put("durability", text("async"));
         fields.put("awaitsDisk", whole(0));
+        fields.put("savedPercent", whole(68));
         fields.put("replicas", array());
         List<RespReply> silent = new ArrayList<>(peer("cache-2", ""));
         silent.set(1, text("10.0.0.3:6379"));

@@ -36,6 +36,7 @@ public final class SceneNode {
     private boolean synced = true;
     private String upstreamError = "";
     private int loadedPercent = 100;
+    private int savedPercent = 100;
     private int upstream;
     private LinkStatus link = LinkStatus.UP;
     private long linkDownMillis = -1;
@@ -102,6 +103,11 @@ public final class SceneNode {
 
     public SceneNode loaded(int percent) {
         loadedPercent = percent;
+        return this;
+    }
+
+    public SceneNode saved(int percent) {
+        savedPercent = percent;
         return this;
     }
 
@@ -231,7 +237,7 @@ public final class SceneNode {
                         linkDownMillis,
                         synced,
                         upstreamError),
-                new NodeStatus.Disk(canPromise, diskError, false),
+                new NodeStatus.Disk(canPromise, diskError, false, savedPercent),
                 false,
                 100,
                 peers());

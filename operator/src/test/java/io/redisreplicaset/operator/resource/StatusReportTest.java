@@ -62,6 +62,14 @@ final class StatusReportTest {
     }
 
     @Test
+    void tells_how_far_a_long_save_is() {
+        Scene scene = Scene.of(SceneNode.master(0), SceneNode.replica(1).saved(60), SceneNode.replica(2))
+                .wanting(3);
+
+        assertThat(report(EMPTY, scene).phaseReason()).endsWith("; cache-1: 60 % of the data is saved");
+    }
+
+    @Test
     void tells_of_each_node_what_it_is_and_whom_it_follows() {
         Scene scene = Scene.of(
                 SceneNode.master(0),

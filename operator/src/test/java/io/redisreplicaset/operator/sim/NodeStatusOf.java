@@ -34,7 +34,8 @@ final class NodeStatusOf {
                 new NodeStatus.Disk(
                         node.disk().canPromise(),
                         node.log().trouble().orElse(node.disk().trouble()),
-                        node.membership().awaitsDisk()),
+                        node.membership().awaitsDisk(),
+                        100),
                 status.shuttingDown(),
                 PRIORITY,
                 status.peers().stream().map(NodeStatusOf::peer).toList());

@@ -197,7 +197,7 @@ public final class NodeSketch {
                         100),
                 new NodeStatus.Writes(role == NodeRole.MASTER, paused, committedEpoch),
                 new NodeStatus.Link(upstream, linkStatus, linkDownMillis, synced, upstreamError),
-                new NodeStatus.Disk(canPromise, diskError, awaitsDisk),
+                new NodeStatus.Disk(canPromise, diskError, awaitsDisk, 100),
                 shuttingDown,
                 priority,
                 peers);

@@ -6,4 +6,5 @@ package io.redisreplicaset.datanode.engine.member;
 /// @param error what the disk refuses, in plain words; empty where all is well
 /// @param isAwaited the node holds writes that it will ack when the disk has them
 /// @param lacksBase the node acks nothing before its append-only file has a new base
-record DiskReport(boolean canPromise, String error, boolean isAwaited, boolean lacksBase) {}
+/// @param savedPercent how far a long save is; 100 where none runs
+record DiskReport(boolean canPromise, String error, boolean isAwaited, boolean lacksBase, int savedPercent) {}

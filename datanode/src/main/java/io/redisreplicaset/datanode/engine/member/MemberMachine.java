@@ -108,7 +108,12 @@ final class MemberMachine {
                 membership().status(core.clock().nanos()),
                 core,
                 ports().replication(),
-                new DiskReport(promises.canPromise(), trouble, membership().awaitsDisk(), lacksBase()));
+                new DiskReport(
+                        promises.canPromise(),
+                        trouble,
+                        membership().awaitsDisk(),
+                        lacksBase(),
+                        ports().saves().savedPercent()));
     }
 
     private boolean lacksBase() {

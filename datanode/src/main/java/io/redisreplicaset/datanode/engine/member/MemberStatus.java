@@ -14,7 +14,7 @@ import java.util.List;
 
 /// The status map of `config/docs/node-protocol.md`, from the membership's part and the engine's.
 final class MemberStatus {
-    private static final int FIELDS = 38;
+    private static final int FIELDS = 39;
 
     private MemberStatus() {}
 
@@ -67,6 +67,7 @@ final class MemberStatus {
         truth(reply, "canPromise", disk.canPromise());
         text(reply, "diskError", disk.error());
         truth(reply, "awaitsDisk", disk.isAwaited());
+        whole(reply, "savedPercent", disk.savedPercent());
         replicas(reply, replication);
         peers(reply, status.peers());
     }

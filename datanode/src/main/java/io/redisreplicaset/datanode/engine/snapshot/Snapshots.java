@@ -236,6 +236,15 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
                 : core.journal().trouble();
     }
 
+    @Override
+    public int savedPercent() {
+        if (saving == null || status.presentDurationSeconds() < LONG_SAVE_SECONDS) {
+            return 100;
+        }
+        SnapshotWalks.Progress walk = walks.progress();
+        return (int) Math.min(99, walk.keysWritten() * 100 / Math.max(1, walk.keys()));
+    }
+
     /// Whether the data is worth a save at the end of the process.
     public boolean hasSavePoints() {
         return !core.settings().get(Directives.SAVE).isEmpty();

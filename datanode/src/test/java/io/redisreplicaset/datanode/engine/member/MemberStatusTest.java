@@ -42,7 +42,7 @@ final class MemberStatusTest {
         replication.link = new LinkReport("up", -1, "");
         replication.attached.add(new AttachedReplica("disk-2", "10.0.0.3:6379", 1234567890000L));
         MemberStatus.write(
-                reply, MEMBER, new EngineUnderTest().core, replication, new DiskReport(true, "", false, false));
+                reply, MEMBER, new EngineUnderTest().core, replication, new DiskReport(true, "", false, false, 100));
         return new String(reply.toBytes(), StandardCharsets.UTF_8).replace("\r", "");
     }
 

@@ -86,5 +86,10 @@ final class MemberUnderTest {
         public String trouble() {
             return troubleOfSaves;
         }
+
+        @Override
+        public int savedPercent() {
+            return 100;
+        }
     }
 }

@@ -330,4 +330,16 @@ final class SnapshotsTest {
                         "rdb_last_load_keys_expired",
                         "rdb_last_load_keys_loaded");
     }
+
+    @Test
+    void only_a_long_save_tells_the_set_how_far_it_is() {
+        disk.snapshots.saveInBackground(false, false);
+        assertThat(disk.snapshots.savedPercent()).isEqualTo(100);
+
+        node.clock.advanceMillis(Saves.LONG_SAVE_SECONDS * 1000);
+        assertThat(disk.snapshots.savedPercent()).isZero();
+
+        disk.turns(3);
+        assertThat(disk.snapshots.savedPercent()).isEqualTo(100);
+    }
 }
