@@ -13,7 +13,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A real redis-server on loopback, in a folder of its own.
+/// A real redis-server on loopback, in a folder of its own. `-Dpeer.server=PATH` names another program, such as
+/// valkey-server.
 public final class PeerServer implements Server {
     private static final int LOWEST_PORT = 10_000;
     private static final int PORTS = 10_000;
@@ -56,7 +57,7 @@ public final class PeerServer implements Server {
     public static PeerServer startAt(int port, Path folder, String... directives) throws IOException {
         Path log = Files.createTempFile(folder, "redis", ".log");
         List<String> command = new ArrayList<>(List.of(
-                "/usr/bin/redis-server",
+                System.getProperty("peer.server", "/usr/bin/redis-server"),
                 "--port",
                 Integer.toString(port),
                 "--bind",
