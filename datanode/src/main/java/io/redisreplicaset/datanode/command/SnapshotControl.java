@@ -24,4 +24,10 @@ public interface SnapshotControl {
 
     /// Unix time in seconds of the last good save.
     long lastSaveSeconds();
+
+    /// Whether writes must stop because the last save failed; see `stop-writes-on-bgsave-error`.
+    boolean failedToSave();
+
+    /// Ends the snapshot or base that is being written as if the disk had refused it: DEBUG FAIL-SAVE.
+    void failOnRequest();
 }

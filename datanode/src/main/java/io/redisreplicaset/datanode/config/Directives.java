@@ -133,6 +133,8 @@ public final class Directives {
             add("min-replicas-max-lag", "min-slaves-max-lag", new ValueType.Whole(0, INT_MAX), 10L, Change.LIVE);
     public static final Directive<Boolean> REPLICA_IGNORE_MAX_MEMORY =
             replica("ignore-maxmemory", new ValueType.YesNo(), true);
+    public static final Directive<Boolean> REPLICA_IGNORE_DISK_ERRORS =
+            yesNo("replica-ignore-disk-write-errors", false, Change.LIVE);
     public static final Directive<String> PROPAGATION_ERROR_BEHAVIOR =
             choice("propagation-error-behavior", "ignore", Change.LIVE, "ignore", "panic", "panic-on-replicas");
     public static final Directive<Boolean> RDB_DELETE_SYNC_FILES = yesNo("rdb-del-sync-files", false, Change.LIVE);

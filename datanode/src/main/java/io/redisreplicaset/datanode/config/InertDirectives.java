@@ -40,7 +40,6 @@ final class InertDirectives {
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(
                 "always-show-logo", null, new ValueType.YesNo(), false, Directive.Change.START, false, false));
-        yesNo("replica-ignore-disk-write-errors", false);
         choice("syslog-enabled", "no", "no");
         text("syslog-ident", "redis");
         text("syslog-facility", "local0");

@@ -262,6 +262,16 @@ public final class FakeSurroundings {
         }
 
         @Override
+        public boolean failedToSave() {
+            return failedToSave;
+        }
+
+        @Override
+        public void failOnRequest() {
+            asked.add("fail save");
+        }
+
+        @Override
         public long lastSaveSeconds() {
             return 1_700_000_000L;
         }

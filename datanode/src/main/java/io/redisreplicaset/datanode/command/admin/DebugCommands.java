@@ -66,6 +66,7 @@ final class DebugCommands {
             case "populate" -> populate(in);
             case "protocol" -> DebugProtocol.reply(in);
             case "reload" -> reload(in);
+            case "fail-save" -> failSave(in);
             case "loadaof" -> loadAppendOnlyFile(in);
             case "aof-flush-sleep" -> delayAppends(in);
             case "replicate" -> replicate(in);
@@ -217,6 +218,12 @@ final class DebugCommands {
         in.client().park(new Parking.ForDisk(in.node().appendOnly().reload()));
     }
 
+    /// Where a test would kill the child process of a redis-server.
+    private static void failSave(Invocation in) {
+        in.node().snapshots().failOnRequest();
+        in.reply().ok();
+    }
+
     private static void delayAppends(Invocation in) {
         require(in, 3);
         long micros = in.whole(2, 0, MAX_SLEEP_SECONDS * 1_000_000L, "ERR value is out of range");
@@ -250,6 +257,8 @@ final class DebugCommands {
                     A hash over the value of each key.
                 ERROR <string>
                     Reply with an error of these words.
+                FAIL-SAVE
+                    Let the save or rewrite that is running fail.
                 LOADAOF
                     Drop the data and read it again from the append-only file.
                 LOG <message>

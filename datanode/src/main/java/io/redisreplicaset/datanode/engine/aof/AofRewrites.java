@@ -40,6 +40,7 @@ final class AofRewrites {
     private long begun;
     private int failures;
     private long failedNanos;
+    private boolean isPauseTold;
     private long lastSeconds = -1;
     private long lastHeldBytes;
     private long baseBytes;
@@ -112,10 +113,17 @@ final class AofRewrites {
         boolean lacksBase = writer.stage() == Stage.WITHOUT_BASE;
         long longest = lacksBase ? LONGEST_PAUSE_WITHOUT_BASE_SECONDS : LONGEST_PAUSE_SECONDS;
         long pauseSeconds = Math.min(longest, (1L << Math.min(failures, Integer.SIZE)) / 2);
-        if (!mayBegin() || !walks.mayBegin(nowNanos) || nowNanos - failedNanos < pauseSeconds * SECOND_NANOS) {
+        if (!mayBegin() || !walks.mayBegin(nowNanos) || !(lacksBase || hasGrown())) {
             return;
         }
-        isAsked |= lacksBase || hasGrown();
+        if (nowNanos - failedNanos >= pauseSeconds * SECOND_NANOS) {
+            isAsked = true;
+        } else if (failures > 0 && !isPauseTold) {
+            isPauseTold = true;
+            core.log()
+                    .warning("An AOF rewrite is due, but is put off until " + pauseSeconds
+                            + " s after the last failure");
+        }
     }
 
     private boolean hasGrown() {
@@ -178,7 +186,7 @@ final class AofRewrites {
         SnapshotFailure failure = rewrite.failure;
         if (failure != null && failure.kind() == SnapshotFailure.Kind.CANCELLED) {
             cancel(failure.reason());
-        } else if (failure != null) {
+        } else if (failure != null && !isSplitting(rewrite)) {
             fail(rewrite, failure.reason());
         } else if (writer.stage() == Stage.WITHOUT_BASE) {
             fail(rewrite, "the changes since its beginning could not be written");
@@ -194,6 +202,13 @@ final class AofRewrites {
                     () -> listed(rewrite),
                     refused -> fail(rewrite, DiskReason.of(refused)));
         }
+    }
+
+    /// A rewrite that has failed counts as running until its increment is listed: the folder is at rest behind it.
+    private boolean isSplitting(Rewrite rewrite) {
+        return !rewrite.isSplit
+                && writer.stage() == Stage.LISTED
+                && core.journal().trouble().isEmpty();
     }
 
     private void listed(Rewrite rewrite) {
@@ -234,6 +249,7 @@ final class AofRewrites {
         if (running == rewrite) {
             core.log().warning("Background AOF rewrite failed: " + why);
             failures++;
+            isPauseTold = false;
             failedNanos = core.clock().nanos();
             giveUp(rewrite, why);
         }

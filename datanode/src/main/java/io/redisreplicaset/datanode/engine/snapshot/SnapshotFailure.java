@@ -28,6 +28,9 @@ public record SnapshotFailure(Kind kind, String what, String reason) {
             "the disk has not answered for " + SnapshotPatience.LIMIT_SECONDS + " s",
             "the disk does not answer");
 
+    static final SnapshotFailure ON_REQUEST =
+            new SnapshotFailure(Kind.DISK, "DEBUG FAIL-SAVE has ended it", "a client has asked for a failure");
+
     static SnapshotFailure of(IOException refused) {
         return new SnapshotFailure(Kind.DISK, String.valueOf(refused.getMessage()), DiskReason.of(refused));
     }

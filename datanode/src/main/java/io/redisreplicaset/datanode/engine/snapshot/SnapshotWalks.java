@@ -292,9 +292,13 @@ public final class SnapshotWalks implements EnginePart {
 
     /// Ends the walk at once; all whom it serves hear it.
     void cancel(String why) {
+        fail(SnapshotFailure.cancelled(why));
+    }
+
+    void fail(SnapshotFailure why) {
         Running present = running;
         if (present != null) {
-            giveUp(present, SnapshotFailure.cancelled(why));
+            giveUp(present, why);
         }
     }
 

@@ -224,7 +224,12 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
         return status.lastGoodSeconds();
     }
 
-    /// Writes must stop for the last save failed; see `stop-writes-on-bgsave-error`.
+    @Override
+    public void failOnRequest() {
+        walks.fail(SnapshotFailure.ON_REQUEST);
+    }
+
+    @Override
     public boolean failedToSave() {
         return status.stopsWrites();
     }

@@ -32,6 +32,7 @@ public final class UpstreamFollower {
     private final UpstreamConnection.Connector connector;
     private final UpstreamLoads loads;
     private final UpstreamVoice voice;
+    private final DiskErrorHold diskErrors;
     private final Runnable idChanged;
     private final UpstreamLink link = new UpstreamLink();
     private final LineReader lines = new LineReader();
@@ -62,6 +63,7 @@ public final class UpstreamFollower {
         this.loads = loads;
         this.idChanged = idChanged;
         this.voice = new UpstreamVoice(core, membership);
+        this.diskErrors = new DiskErrorHold(core, engine, membership);
     }
 
     public UpstreamLink link() {
@@ -343,7 +345,7 @@ public final class UpstreamFollower {
             case RECEIVING_SNAPSHOT -> readSnapshot(bytes, at, to);
             // The stream that follows a snapshot is not read before the snapshot is in place.
             case LOADING_SNAPSHOT -> 0;
-            case CONNECTED -> engine.holdsUpstream() ? 0 : readStream(bytes, at, to);
+            case CONNECTED -> engine.holdsUpstream() || diskErrors.holdsStream() ? 0 : readStream(bytes, at, to);
         };
     }
 

@@ -14,6 +14,7 @@
 /// | [UpstreamInbox] | bytes that cannot be taken yet |
 /// | [UpstreamVoice] | what this node says to its upstream |
 /// | [UpstreamStream] | applies the stream, and passes its bytes on |
+/// | [DiskErrorHold] | keeps the stream waiting while the disk fails |
 /// | [UpstreamLoads], [CopyPlace] | which way a snapshot takes into the data |
 /// | [UpstreamLoad] | a snapshot on its way |
 /// | [UpstreamMemberLoad] | one for a member of a set: its first bytes decide on its way |

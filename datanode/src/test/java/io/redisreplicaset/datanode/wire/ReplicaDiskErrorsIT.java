@@ -1,0 +1,43 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `replica-ignore-disk-write-errors` on a replica of no set.
+final class ReplicaDiskErrorsIT {
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void a_replica_that_can_not_save_applies_nothing_unless_it_is_told_to() throws IOException {
+        try (Server master = Program.REDIS.start(folder, "master");
+                Server replica = Program.NODE.start(folder, "replica", "--repl-diskless-load", "swapdb");
+                Wire toMaster = master.wire();
+                Wire toReplica = replica.wire()) {
+            replica.follow(master);
+            replica.awaitSyncedWith(master);
+            Path obstacle = Files.createDirectory(folder.resolve("replica/dump.rdb"));
+            toReplica.say("CONFIG", "SET", "save", "3600 1", "replica-ignore-disk-write-errors", "yes");
+            toReplica.say("BGSAVE");
+            replica.awaitInfo("rdb_last_bgsave_status", "err");
+            toMaster.say("INCR", "count");
+            replica.awaitSyncedWith(master);
+
+            toReplica.say("CONFIG", "SET", "replica-ignore-disk-write-errors", "no");
+            toMaster.say("INCR", "count");
+
+            assertThat(toMaster.say("WAIT", "1", "200")).isEqualTo("0");
+            replica.awaitLog("Nothing from MASTER is applied");
+            assertThat(toReplica.say("GET", "count")).isEqualTo("1");
+            Files.delete(obstacle);
+            toReplica.say("BGSAVE", "SCHEDULE");
+            replica.awaitSyncedWith(master);
+            assertThat(toReplica.say("GET", "count")).isEqualTo("2");
+        }
+    }
+}
