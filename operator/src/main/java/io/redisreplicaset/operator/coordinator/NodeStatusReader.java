@@ -66,6 +66,7 @@ final class NodeStatusReader {
                         map.flag("canPromise", true),
                         map.text("diskError", ""),
                         map.flag("awaitsDisk", false),
+inSteps(map.whole("savedPercent", 100)),
                         new DiskSpace(map.whole("diskBytes", 0), Math.clamp(map.whole("diskUsedPercent", 0), 0, 100))),
                 map.flag("shuttingDown", false),
                 (int) map.whole("priority", DEFAULT_PRIORITY),
@@ -92,9 +93,12 @@ final class NodeStatusReader {
                 map.text("upstreamError", ""));
     }
 
-    /// In steps of ten: each of them is written to the set's resource.
     private static int loadedPercent(StatusMap map) throws StatusMap.MissingField {
-        long percent = map.whole("loadedPercent", map.flag("loading", false) ? 0 : 100);
+        return inSteps(map.whole("loadedPercent", map.flag("loading", false) ? 0 : 100));
+    }
+
+    /// In steps of ten: each of them is written to the set's resource.
+    private static int inSteps(long percent) {
         return Math.clamp(percent / 10 * 10, 0, 100);
     }
 

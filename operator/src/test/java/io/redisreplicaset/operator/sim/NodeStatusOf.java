@@ -36,7 +36,7 @@ final class NodeStatusOf {
                         node.disk().canPromise(),
                         node.log().trouble().orElse(node.disk().trouble()),
                         node.membership().awaitsDisk(),
-                        DiskSpace.UNKNOWN),
+                        100, DiskSpace.UNKNOWN),
                 status.shuttingDown(),
                 PRIORITY,
                 status.peers().stream().map(NodeStatusOf::peer).toList());

@@ -40,6 +40,7 @@ final class AofRewrites {
     private long begun;
     private int failures;
     private long failedNanos;
+    private boolean isPauseTold;
     private long lastSeconds = -1;
     private long lastHeldBytes;
     private long baseBytes;
@@ -81,7 +82,7 @@ final class AofRewrites {
 
     /// Whether a rewrite runs, or begins in a moment.
     boolean isInProgress() {
-        return running != null || (isAsked && !walks.isTaken() && !core.isLoading());
+        return running != null || (isAsked && !walks.isTaken() && hasData());
     }
 
     void ask() {
@@ -100,17 +101,29 @@ final class AofRewrites {
     // ------------------------------------------------------------------ when
 
     private boolean mayBegin() {
-        return running == null && walks.isIdle() && !core.isLoading();
+        return running == null && walks.isIdle() && hasData();
+    }
+
+    /// Whether what is in memory may take the place of the file.
+    boolean hasData() {
+        return !core.isLoading() && (writer.isNew() || !core.journal().awaitsCopy());
     }
 
     void tick(long nowNanos) {
         boolean lacksBase = writer.stage() == Stage.WITHOUT_BASE;
         long longest = lacksBase ? LONGEST_PAUSE_WITHOUT_BASE_SECONDS : LONGEST_PAUSE_SECONDS;
         long pauseSeconds = Math.min(longest, (1L << Math.min(failures, Integer.SIZE)) / 2);
-        if (!mayBegin() || !walks.mayBegin(nowNanos) || nowNanos - failedNanos < pauseSeconds * SECOND_NANOS) {
+        if (!mayBegin() || !walks.mayBegin(nowNanos) || !(lacksBase || hasGrown())) {
             return;
         }
-        isAsked |= lacksBase || hasGrown();
+        if (nowNanos - failedNanos >= pauseSeconds * SECOND_NANOS) {
+            isAsked = true;
+        } else if (failures > 0 && !isPauseTold) {
+            isPauseTold = true;
+            core.log()
+                    .warning("An AOF rewrite is due, but is put off until " + pauseSeconds
+                            + " s after the last failure");
+        }
     }
 
     private boolean hasGrown() {
@@ -173,7 +186,7 @@ final class AofRewrites {
         SnapshotFailure failure = rewrite.failure;
         if (failure != null && failure.kind() == SnapshotFailure.Kind.CANCELLED) {
             cancel(failure.reason());
-        } else if (failure != null) {
+        } else if (failure != null && !isSplitting(rewrite)) {
             fail(rewrite, failure.reason());
         } else if (writer.stage() == Stage.WITHOUT_BASE) {
             fail(rewrite, "the changes since its beginning could not be written");
@@ -189,6 +202,13 @@ final class AofRewrites {
                     () -> listed(rewrite),
                     refused -> fail(rewrite, DiskReason.of(refused)));
         }
+    }
+
+    /// A rewrite that has failed counts as running until its increment is listed: the folder is at rest behind it.
+    private boolean isSplitting(Rewrite rewrite) {
+        return !rewrite.isSplit
+                && writer.stage() == Stage.LISTED
+                && core.journal().trouble().isEmpty();
     }
 
     private void listed(Rewrite rewrite) {
@@ -229,6 +249,7 @@ final class AofRewrites {
         if (running == rewrite) {
             core.log().warning("Background AOF rewrite failed: " + why);
             failures++;
+            isPauseTold = false;
             failedNanos = core.clock().nanos();
             giveUp(rewrite, why);
         }

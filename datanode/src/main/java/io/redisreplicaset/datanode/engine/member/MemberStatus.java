@@ -14,7 +14,7 @@ import java.util.List;
 
 /// The status map of `config/docs/node-protocol.md`, from the membership's part and the engine's.
 final class MemberStatus {
-    private static final int FIELDS = 40;
+    private static final int FIELDS = 41;
 
     private MemberStatus() {}
 
@@ -69,6 +69,7 @@ final class MemberStatus {
         truth(reply, "awaitsDisk", disk.isAwaited());
         whole(reply, "diskBytes", disk.space().totalBytes());
         whole(reply, "diskUsedPercent", disk.space().usedPercent());
+        whole(reply, "savedPercent", disk.savedPercent());
         replicas(reply, replication);
         peers(reply, status.peers());
     }

@@ -224,7 +224,12 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
         return status.lastGoodSeconds();
     }
 
-    /// Writes must stop for the last save failed; see `stop-writes-on-bgsave-error`.
+    @Override
+    public void failOnRequest() {
+        walks.fail(SnapshotFailure.ON_REQUEST);
+    }
+
+    @Override
     public boolean failedToSave() {
         return status.stopsWrites();
     }
@@ -234,6 +239,15 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
         return core.journal().trouble().isEmpty()
                 ? status.trouble()
                 : core.journal().trouble();
+    }
+
+    @Override
+    public int savedPercent() {
+        if (saving == null || status.presentDurationSeconds() < LONG_SAVE_SECONDS) {
+            return 100;
+        }
+        SnapshotWalks.Progress walk = walks.progress();
+        return (int) Math.min(99, walk.keysWritten() * 100 / Math.max(1, walk.keys()));
     }
 
     /// Whether the data is worth a save at the end of the process.

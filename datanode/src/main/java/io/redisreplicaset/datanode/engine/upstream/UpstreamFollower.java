@@ -32,6 +32,7 @@ public final class UpstreamFollower {
     private final UpstreamConnection.Connector connector;
     private final UpstreamLoads loads;
     private final UpstreamVoice voice;
+    private final DiskErrorHold diskErrors;
     private final Runnable idChanged;
     private final UpstreamLink link = new UpstreamLink();
     private final LineReader lines = new LineReader();
@@ -62,6 +63,7 @@ public final class UpstreamFollower {
         this.loads = loads;
         this.idChanged = idChanged;
         this.voice = new UpstreamVoice(core, membership);
+        this.diskErrors = new DiskErrorHold(core, engine, membership);
     }
 
     public UpstreamLink link() {
@@ -343,7 +345,7 @@ public final class UpstreamFollower {
             case RECEIVING_SNAPSHOT -> readSnapshot(bytes, at, to);
             // The stream that follows a snapshot is not read before the snapshot is in place.
             case LOADING_SNAPSHOT -> 0;
-            case CONNECTED -> engine.holdsUpstream() ? 0 : readStream(bytes, at, to);
+            case CONNECTED -> engine.holdsUpstream() || diskErrors.holdsStream() ? 0 : readStream(bytes, at, to);
         };
     }
 
@@ -415,10 +417,27 @@ public final class UpstreamFollower {
         voice.wantAck();
     }
 
+    /// Members take no part: their coordinator says who follows whom.
+    public void sendProbe(String probe) {
+        if (!membership.isMember()) {
+            ack(probe);
+        }
+    }
+
+    public void leaveCycle() {
+        if (link.isConnected() && !membership.isMember()) {
+            feed(new LinkEvent.InCycle());
+        }
+    }
+
     private void ack() {
+        ack("");
+    }
+
+    private void ack(String probe) {
         UpstreamConnection open = connection;
         if (open != null && link.isConnected() && !link.isOldProtocol()) {
-            voice.ack(open, lineage.offset(), link.upstreamIsMember());
+            voice.ack(open, lineage.offset(), link.upstreamIsMember(), probe);
             link.acked(core.clock().nanos());
         }
     }

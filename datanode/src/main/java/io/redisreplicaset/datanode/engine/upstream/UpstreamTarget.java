@@ -81,6 +81,7 @@ final class UpstreamTarget {
     void filled(LoadedFacts facts) {
         show();
         core.awaitsCopy(false);
+        core.journal().awaitsCopy(false);
         int database = facts.place().map(HistoryPlace::streamDatabase).orElse(0);
         if (id.isEmpty()) {
             lineage.replacedByNameless();
@@ -104,6 +105,8 @@ final class UpstreamTarget {
             core.dropData();
             if (membership.isMember()) {
                 membership.historyGivenUp();
+            } else {
+                core.journal().awaitsCopy(true);
             }
         }
     }
