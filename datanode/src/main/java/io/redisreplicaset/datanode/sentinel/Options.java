@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.sentinel;
 
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /// The options of a Sentinel, or of one of its masters.
@@ -15,7 +15,7 @@ final class Options {
         if (value.isEmpty()) {
             given.remove(option);
         } else {
-            given.put(option, option.kind == Option.Kind.SWITCH ? value.toLowerCase(Locale.ROOT) : value);
+            given.put(option, option.kind == Option.Kind.SWITCH ? Ascii.lowerCase(value) : value);
         }
     }
 

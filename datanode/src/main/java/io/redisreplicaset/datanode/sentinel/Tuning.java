@@ -1,10 +1,10 @@
 package io.redisreplicaset.datanode.sentinel;
 
 import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,7 +82,7 @@ final class Tuning {
             throw new Refusal("ERR SENTINEL CONFIG takes GET <pattern>, or SET <option> <value>");
         }
         Fields fields = new Fields();
-        String pattern = words.get(1).toLowerCase(Locale.ROOT);
+        String pattern = Ascii.lowerCase(words.get(1));
         for (Option option : Option.values()) {
             if (option.scope == Option.Scope.SENTINEL && Fields.matches(pattern, option.word())) {
                 fields.add(option.word(), self.options.text(option));
@@ -132,8 +132,7 @@ final class Tuning {
 
     /// Each request replaces the one before, so HELP takes all failures back.
     RespValue simulateFailure(List<String> words) {
-        List<String> wanted =
-                words.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
+        List<String> wanted = words.stream().map(Ascii::lowerCase).toList();
         if (!List.of(AFTER_ELECTION, AFTER_PROMOTION, "help").containsAll(wanted)) {
             throw new Refusal("ERR Unknown failure simulation specified");
         }

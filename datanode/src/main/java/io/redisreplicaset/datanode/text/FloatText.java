@@ -19,10 +19,10 @@ public final class FloatText {
     private static final int EXACT_DIGITS = 15;
     private static final int MOST_TEXT_BYTES = 5 * 1024;
 
-    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d+)([eE][+-]?\\d+)?");
 
     private static final Pattern HEXADECIMAL =
-            Pattern.compile("([+-]?0[xX](?:[0-9a-fA-F]+\\.?[0-9a-fA-F]*|\\.[0-9a-fA-F]+))([pP][+-]?\\d+)?");
+            Pattern.compile("([+-]?0[xX](?:[0-9a-fA-F]++\\.?[0-9a-fA-F]*+|\\.[0-9a-fA-F]+))([pP][+-]?\\d+)?");
 
     private FloatText() {}
 

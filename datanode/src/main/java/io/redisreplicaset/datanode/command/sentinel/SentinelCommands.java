@@ -23,8 +23,8 @@ import io.redisreplicaset.datanode.sentinel.SentinelAnswers;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
 import io.redisreplicaset.datanode.sentinel.SetFace;
 import io.redisreplicaset.datanode.sentinel.Subcommand;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -170,7 +170,7 @@ public final class SentinelCommands {
 
     private static List<String> lowerCaseArguments(Invocation in) {
         return IntStream.range(1, in.count())
-                .mapToObj(i -> in.text(i).toLowerCase(Locale.ROOT))
+                .mapToObj(i -> Ascii.lowerCase(in.text(i)))
                 .toList();
     }
 
