@@ -50,7 +50,11 @@ final class MappedReservation implements Reservation {
     @Override
     public void makeAhead(long offset, long length) {
         MemorySegment pages = segment.asSlice(offset, length);
-        pageMaker.execute(() -> LinuxMemory.make(pages));
+        try {
+            pageMaker.execute(() -> LinuxMemory.make(pages));
+        } catch (OutOfMemoryError noThread) {
+            // The system grants no more threads: the first writes make these pages.
+        }
     }
 
     @Override
