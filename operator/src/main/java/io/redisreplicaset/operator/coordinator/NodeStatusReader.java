@@ -66,7 +66,7 @@ final class NodeStatusReader {
                         map.flag("canPromise", true),
                         map.text("diskError", ""),
                         map.flag("awaitsDisk", false),
-inSteps(map.whole("savedPercent", 100)),
+                        inSteps(map.whole("savedPercent", 100)),
                         new DiskSpace(map.whole("diskBytes", 0), Math.clamp(map.whole("diskUsedPercent", 0), 0, 100))),
                 map.flag("shuttingDown", false),
                 (int) map.whole("priority", DEFAULT_PRIORITY),

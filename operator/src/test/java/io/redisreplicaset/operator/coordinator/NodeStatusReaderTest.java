@@ -56,7 +56,7 @@ final class NodeStatusReaderTest {
                                 -1,
                                 true,
                                 "could not apply 'hset' of its master"),
-new NodeStatus.Disk(true, "", false, 60, DiskSpace.UNKNOWN),
+                        new NodeStatus.Disk(true, "", false, 60, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of(
@@ -131,7 +131,7 @@ new NodeStatus.Disk(true, "", false, 60, DiskSpace.UNKNOWN),
                                 new NodeStatus.Marker(2, 1, List.of(), 0), 1234567890123L, false, false, 100),
                         new NodeStatus.Writes(false, false, 0),
                         new NodeStatus.Link(Optional.empty(), LinkStatus.NONE, -1, false, ""),
-new NodeStatus.Disk(true, "", false, 100, DiskSpace.UNKNOWN),
+                        new NodeStatus.Disk(true, "", false, 100, DiskSpace.UNKNOWN),
                         false,
                         100,
                         List.of()));

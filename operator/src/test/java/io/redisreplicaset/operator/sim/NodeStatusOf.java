@@ -36,7 +36,8 @@ final class NodeStatusOf {
                         node.disk().canPromise(),
                         node.log().trouble().orElse(node.disk().trouble()),
                         node.membership().awaitsDisk(),
-                        100, DiskSpace.UNKNOWN),
+                        100,
+                        DiskSpace.UNKNOWN),
                 status.shuttingDown(),
                 PRIORITY,
                 status.peers().stream().map(NodeStatusOf::peer).toList());

@@ -7,4 +7,10 @@ package io.redisreplicaset.datanode.engine.member;
 /// @param isAwaited the node holds writes that it will ack when the disk has them
 /// @param lacksBase the node acks nothing before its append-only file has a new base
 /// @param savedPercent how far a long save is; 100 where none runs
-record DiskReport(boolean canPromise, String error, boolean isAwaited, boolean lacksBase, int savedPercent, MetaStore.Space space) {}
+record DiskReport(
+        boolean canPromise,
+        String error,
+        boolean isAwaited,
+        boolean lacksBase,
+        int savedPercent,
+        MetaStore.Space space) {}

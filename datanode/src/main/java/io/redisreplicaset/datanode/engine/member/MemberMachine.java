@@ -113,7 +113,8 @@ final class MemberMachine {
                         trouble,
                         membership().awaitsDisk(),
                         lacksBase(),
-                        ports().saves().savedPercent(), meta().space()));
+                        ports().saves().savedPercent(),
+                        meta().space()));
     }
 
     private boolean lacksBase() {
