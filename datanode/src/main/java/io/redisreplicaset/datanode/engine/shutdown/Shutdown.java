@@ -103,8 +103,10 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
         SignalOptions options = core.settings()
                 .get(signal.equals("SIGINT") ? Directives.SHUTDOWN_ON_SIGINT : Directives.SHUTDOWN_ON_SIGTERM);
         SaveOnExit how = options.saves() ? SaveOnExit.ALWAYS : SaveOnExit.BY_SAVE_POINTS;
+        // A coordinator that ends all nodes of a set counts on their saves, and can't know what each was told last.
+        boolean skipsSave = options.doesNotSave() && !parties.member().isMember();
         try {
-            shutdown(options.doesNotSave() ? SaveOnExit.NEVER : how, options.goesNow(), options.isForced());
+            shutdown(skipsSave ? SaveOnExit.NEVER : how, options.goesNow(), options.isForced());
         } catch (ErrorReply refused) {
             // The log says why. It goes on; the next signal is a new try.
             isSignalled = false;

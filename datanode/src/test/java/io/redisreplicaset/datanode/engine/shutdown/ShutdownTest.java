@@ -389,6 +389,17 @@ final class ShutdownTest {
     }
 
     @Test
+    void a_member_saves_at_sigterm_whatever_was_configured() throws ConfigException {
+        member.isMember = true;
+        node.settings.apply(node.settings.check(Directives.SHUTDOWN_ON_SIGTERM, List.of("nosave")));
+
+        shutdown.signalled("SIGTERM");
+        shutdown.tick(0);
+
+        assertThat(done).endsWith("leave the set", "exit 0");
+    }
+
+    @Test
     void a_second_sigint_ends_the_process_at_once() throws IOException {
         disk.snapshots.saveInBackground(false, false);
         node.walks.runSome(0);
