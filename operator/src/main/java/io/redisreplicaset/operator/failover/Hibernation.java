@@ -55,7 +55,22 @@ final class Hibernation {
         boolean majorityHoldsAll = view.servingMaster().isPresent()
                 && view.record().unfinished().isEmpty()
                 && view.holders(view.record().config()) > view.record().config().size() / 2;
-        return majorityHoldsAll ? Optional.empty() : Optional.of("it takes a master and a synced majority");
+        return majorityHoldsAll ? failingDisks(view) : Optional.of("it takes a master and a synced majority");
+    }
+
+    /// A node that cannot save ends all the same, and the volumes of a set tend to be full at the same time.
+    private static Optional<String> failingDisks(ClusterView view) {
+        List<String> failing = view.record().config().voters().stream()
+                .filter(voter -> view.fresh(voter)
+                        .filter(status -> view.isSynced(status) || view.record().isMaster(voter.name()))
+                        .filter(status -> !status.hasHealthyDisk())
+                        .isPresent())
+                .map(voter -> voter.name())
+                .toList();
+        long saving = view.holders(view.record().config()) - failing.size();
+        boolean areEnough =
+                saving > view.record().config().size() / 2 && failing.stream().noneMatch(view.record()::isMaster);
+        return areEnough ? Optional.empty() : Optional.of("the disk fails on " + String.join(", ", failing));
     }
 
     private static List<Action> endMaster(ClusterView view, ObservedNode master) {

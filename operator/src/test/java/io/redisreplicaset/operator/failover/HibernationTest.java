@@ -50,6 +50,26 @@ final class HibernationTest {
     }
 
     @Test
+    void waits_while_the_master_cannot_save() {
+        set.node(0).peers.clear();
+        set.node(0).diskError = "No space left on device";
+
+        assertThat(deleted()).isEmpty();
+        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk fails on cache-0");
+    }
+
+    @Test
+    void goes_on_only_while_a_majority_can_save() {
+        set.node(0).peers.clear();
+        set.node(1).diskError = "No space left on device";
+        assertThat(deleted()).containsExactly("cache-0");
+
+        set.node(2).diskError = "No space left on device";
+        assertThat(deleted()).isEmpty();
+        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk fails on cache-1, cache-2");
+    }
+
+    @Test
     void waits_for_a_scale_down() {
         set.replicas = 2;
 
