@@ -3,12 +3,14 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.coordinator.ProfileStore;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.profile.Account;
 import io.redisreplicaset.operator.profile.Profile;
 import io.redisreplicaset.operator.profile.ProfileText;
@@ -51,6 +53,9 @@ final class SetSecrets implements ProfileStore {
     private @Nullable Secret ofConnection;
     private Instant rereadAt = Instant.MIN;
 
+    /// Why the last reading broke off. The wish may then be older than the profile, and is not acted on.
+    private @Nullable String whyUnread;
+
     SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
         this.set = set;
         this.wish = ProfileWish.ofConfig(set.getSpec());
@@ -71,15 +76,32 @@ final class SetSecrets implements ProfileStore {
         return look.isAfter(clock.instant()) && look.isBefore(latest) ? look : latest;
     }
 
-    /// Reads the Secrets if that is due, or if the spec or an annotation has changed.
+    /// Reads the Secrets if that is due, or if the spec or an annotation has changed. A failover needs only the
+    /// password of the nodes: once that is known, a failure here does not end the pass.
     ///
-    /// @return a sentence for each password that lacks
+    /// @return a sentence for each Secret that is amiss
     List<String> refresh(RedisReplicaSet latest) {
         if (rereadAt.isAfter(clock.instant()) && !WorthReconciling.isChange(latest, set)) {
             return List.of();
         }
         set = latest;
         rereadAt = Instant.MIN;
+        List<String> amiss;
+        try {
+            amiss = readAll();
+            whyUnread = null;
+        } catch (KubernetesClientException | IllegalStateException failed) {
+            if (setPasswords().isEmpty()) {
+                throw failed;
+            }
+            whyUnread = PlainReason.of(failed);
+            amiss = List.of(whyUnread);
+        }
+        rereadAt = clock.instant().plus(amiss.isEmpty() ? REREAD_AFTER : REREAD_LACKING_AFTER);
+        return amiss;
+    }
+
+    private List<String> readAll() {
         // The profile first: passwords that were read before it could undo the rotation of another operator.
         ofProfile = read(Names.profileSecret(set.getMetadata().getName()));
         ofConnection = read(Names.connectionSecret(set.getMetadata().getName()));
@@ -93,8 +115,16 @@ final class SetSecrets implements ProfileStore {
             // No node has run without that password, and none could be reached to rotate it.
             store(Profile.first(wish, clock.instant()));
         }
-        rereadAt = clock.instant().plus(lacking.isEmpty() ? REREAD_AFTER : REREAD_LACKING_AFTER);
+        if (connectionIsForeign()) {
+            lacking.add("Secret " + Names.connectionSecret(set.getMetadata().getName())
+                    + " is not this set's, and gets no password");
+        }
         return lacking;
+    }
+
+    /// A hand-made Secret may well have that name. To wait for it would keep every old password valid.
+    private boolean connectionIsForeign() {
+        return ofConnection != null && !ofConnection.hasOwnerReferenceFor(set);
     }
 
     private Optional<Profile> profileIn(Secret secret) {
@@ -139,6 +169,9 @@ final class SetSecrets implements ProfileStore {
 
     @Override
     public ProfileWish wish() {
+        if (whyUnread != null) {
+            throw new IllegalStateException(whyUnread);
+        }
         return wish;
     }
 
@@ -160,7 +193,9 @@ final class SetSecrets implements ProfileStore {
     @Override
     public boolean isPublished() {
         Map<String, String> present = ofConnection == null ? Map.of() : ofConnection.getData();
-        return wantedConnection().stream().allMatch(wanted -> wanted.getData().equals(present));
+        return connectionIsForeign()
+                || wantedConnection().stream()
+                        .allMatch(wanted -> wanted.getData().equals(present));
     }
 
     @Override
