@@ -37,8 +37,9 @@ final class ChildObjects {
     /// Remembers on the object what was applied to it.
     static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
 
-    /// Bad Request, Forbidden, Unprocessable: asking again at once would not help.
-    private static final Set<Integer> LASTING_REFUSALS = Set.of(400, 403, 422);
+    /// Bad Request, Forbidden, Unprocessable, and the Internal Error of a dead webhook or a full range of node ports:
+    /// asking again at once would not help.
+    private static final Set<Integer> LASTING_REFUSALS = Set.of(400, 403, 422, 500);
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -88,12 +89,16 @@ final class ChildObjects {
             }
             return Optional.empty();
         } catch (KubernetesClientException refused) {
-            if (!LASTING_REFUSALS.contains(refused.getCode())) {
+            if (!isLasting(refused)) {
                 throw refused;
             }
             return Optional.of(
                     object.getKind() + " " + object.getMetadata().getName() + ": " + PlainReason.of(refused));
         }
+    }
+
+    static boolean isLasting(KubernetesClientException refused) {
+        return LASTING_REFUSALS.contains(refused.getCode());
     }
 
     private <T extends HasMetadata> void apply(T wanted, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {

@@ -1,0 +1,16 @@
+package io.redisreplicaset.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import org.junit.jupiter.api.Test;
+
+final class ChildObjectsTest {
+    @Test
+    void a_dead_webhook_is_a_refusal_that_lasts_and_a_conflict_is_not() {
+        assertThat(ChildObjects.isLasting(new KubernetesClientException("failed calling webhook", 500, null)))
+                .isTrue();
+        assertThat(ChildObjects.isLasting(new KubernetesClientException("conflict", 409, null)))
+                .isFalse();
+    }
+}
