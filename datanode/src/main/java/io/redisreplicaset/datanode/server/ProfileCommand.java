@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.login.SetPassword;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +68,8 @@ final class ProfileCommand implements MembershipControl {
             throw in.node().scripts().busy();
         }
         SetPassword password = password().orElseThrow();
-        String text = password.unseal(in.text(3))
+        // A profile holds all users and settings, so the bound on one text argument is too small for it.
+        String text = password.unseal(new String(in.bytes(3), StandardCharsets.US_ASCII))
                 .orElseThrow(() -> new ErrorReply("ERR the profile is not sealed with the password of this node"));
         try {
             Profile next = Profile.parse(text);
