@@ -34,6 +34,8 @@ final class ReplicaDiskErrorsIT {
             assertThat(toMaster.say("WAIT", "1", "200")).isEqualTo("0");
             replica.awaitLog("Nothing from MASTER is applied");
             assertThat(toReplica.say("GET", "count")).isEqualTo("1");
+            toMaster.say("CONFIG", "SET", "min-replicas-to-write", "1", "min-replicas-max-lag", "2");
+            master.awaitInfo("min_slaves_good_slaves", "0");
             Files.delete(obstacle);
             toReplica.say("BGSAVE", "SCHEDULE");
             replica.awaitSyncedWith(master);

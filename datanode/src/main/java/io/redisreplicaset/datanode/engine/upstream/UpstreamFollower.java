@@ -437,7 +437,10 @@ public final class UpstreamFollower {
     private void ack(String probe) {
         UpstreamConnection open = connection;
         if (open != null && link.isConnected() && !link.isOldProtocol()) {
-            voice.ack(open, lineage.offset(), link.upstreamIsMember(), probe);
+            // An ack would make a replica that applies nothing count for `min-replicas-to-write`.
+            if (!diskErrors.holdsStream()) {
+                voice.ack(open, lineage.offset(), link.upstreamIsMember(), probe);
+            }
             link.acked(core.clock().nanos());
         }
     }
