@@ -172,6 +172,7 @@ final class SnapshotProtocolIT {
                 Files.copy(file, sources.resolve(file.getFileName()));
             }
         }
+        Files.copy(SOURCES.resolveSibling("linux/CFunction.java"), sources.resolve("CFunction.java"));
         for (String scenario : SCENARIOS) {
             Files.copy(TEST_SOURCES.resolve(scenario), sources.resolve(scenario));
         }
