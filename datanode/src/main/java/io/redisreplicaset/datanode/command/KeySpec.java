@@ -7,6 +7,9 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Where some of a command's keys are among its arguments.
+///
+/// ACL rules rest on this, so a spec has to read options just as its command does: a name that looks like an option is
+/// none, and of an option that comes twice the same one counts.
 public sealed interface KeySpec {
     /// Tells the position of each.
     void find(Request request, IntConsumer found);
@@ -34,7 +37,7 @@ public sealed interface KeySpec {
         }
     }
 
-    /// Behind an argument that says how many there are. Where it says more than there are arguments, none is a key.
+    /// After an argument that says how many there are. Where it says more than there are arguments, none is a key.
     record Counted(int countAt) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
@@ -48,51 +51,32 @@ public sealed interface KeySpec {
         }
     }
 
-    /// Behind a word, in the first half of what follows: `STREAMS key … id …`.
+    /// In the first half of what follows an option: `STREAMS key … id …`.
     ///
-    /// @param from where the word may be at the earliest
-    record HalfBehind(String word, int from) implements KeySpec {
+    /// @param others how many arguments other options take; those are no options themselves
+    record HalfAfterOption(String word, Map<String, Integer> others) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
-            for (int i = from; i < request.count(); i++) {
-                if (request.is(i, word)) {
-                    int keys = (request.count() - i - 1) / 2;
-                    for (int key = i + 1; key <= i + keys; key++) {
-                        found.accept(key);
-                    }
-                    return;
-                }
+            int option = firstOption(request, word, 1, others);
+            int keys = (request.count() - option - 1) / 2;
+            for (int key = option + 1; key <= option + keys; key++) {
+                found.accept(key);
             }
         }
     }
 
-    /// The one behind a word, wherever that is: `STORE key`.
-    record Behind(String word, int from) implements KeySpec {
-        @Override
-        public void find(Request request, IntConsumer found) {
-            for (int i = from; i + 1 < request.count(); i++) {
-                if (request.is(i, word)) {
-                    found.accept(i + 1);
-                    return;
-                }
-            }
-        }
-    }
-
-    /// The one behind an option, the last where the option comes twice: `SORT … STORE key`.
+    /// The one after an option, the last where the option comes twice: `SORT … STORE key`.
     ///
     /// @param from where the options begin
     /// @param others how many arguments other options take; those are no options themselves
-    record BehindOption(String word, int from, Map<String, Integer> others) implements KeySpec {
+    record AfterOption(String word, int from, Map<String, Integer> others) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
             int key = 0;
-            for (int i = from; i + 1 < request.count(); i++) {
-                if (request.is(i, word)) {
-                    key = ++i;
-                } else {
-                    i += others.getOrDefault(Ascii.lowerCase(request.text(i)), 0);
-                }
+            for (int option = firstOption(request, word, from, others);
+                    option + 1 < request.count();
+                    option = firstOption(request, word, key + 1, others)) {
+                key = option + 1;
             }
             if (key > 0) {
                 found.accept(key);
@@ -100,25 +84,33 @@ public sealed interface KeySpec {
         }
     }
 
-    /// One at a fixed place, or all behind an option, and then nothing may stand at that place:
+    /// One at a fixed place, or all after an option, and then nothing may stand at that place:
     /// `MIGRATE … "" … KEYS key …`.
     ///
     /// @param from where the options begin
     /// @param others how many arguments other options take; those are no options themselves
-    record FixedOrBehindOption(Range fixed, String word, int from, Map<String, Integer> others) implements KeySpec {
+    record FixedOrAfterOption(Range fixed, String word, int from, Map<String, Integer> others) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
-            for (int i = from; i < request.count(); i++) {
-                if (request.is(i, word)) {
-                    boolean isFree = request.length(fixed.first()) == 0;
-                    for (int key = i + 1; isFree && key < request.count(); key++) {
-                        found.accept(key);
-                    }
-                    return;
+            int option = firstOption(request, word, from, others);
+            if (option == request.count()) {
+                fixed.find(request, found);
+            } else if (request.length(fixed.first()) == 0) {
+                for (int key = option + 1; key < request.count(); key++) {
+                    found.accept(key);
                 }
-                i += others.getOrDefault(Ascii.lowerCase(request.text(i)), 0);
             }
-            fixed.find(request, found);
         }
+    }
+
+    /// Where a word first stands as an option; the number of arguments where it never does.
+    private static int firstOption(Request request, String word, int from, Map<String, Integer> others) {
+        for (int i = from; i < request.count(); i++) {
+            if (request.is(i, word)) {
+                return i;
+            }
+            i += others.getOrDefault(Ascii.lowerCase(request.text(i)), 0);
+        }
+        return request.count();
     }
 }

@@ -37,24 +37,17 @@ final class KeySpecTest {
     }
 
     @Test
-    void half_of_what_stands_behind_a_word() {
-        KeySpec spec = new KeySpec.HalfBehind("streams", 1);
+    void half_of_what_follows_an_option() {
+        KeySpec spec = new KeySpec.HalfAfterOption("streams", Map.of("count", 1, "group", 2));
 
         assertThat(keys(spec, "XREAD COUNT 2 STREAMS a b 0 0")).containsExactly("a", "b");
+        assertThat(keys(spec, "XREADGROUP GROUP g streams STREAMS a >")).containsExactly("a");
         assertThat(keys(spec, "XREAD COUNT 2")).isEmpty();
     }
 
     @Test
-    void the_one_behind_a_word() {
-        KeySpec spec = new KeySpec.Behind("store", 2);
-
-        assertThat(keys(spec, "GEORADIUS k 1 1 1 m STORE target")).containsExactly("target");
-        assertThat(keys(spec, "GEORADIUS store 1 1 1 m STORE")).isEmpty();
-    }
-
-    @Test
     void what_an_option_takes_is_no_option() {
-        KeySpec spec = new KeySpec.BehindOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1));
+        KeySpec spec = new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1));
 
         assertThat(keys(spec, "SORT k BY store GET # LIMIT 0 1 Store a DESC store b"))
                 .containsExactly("b");
@@ -63,9 +56,9 @@ final class KeySpecTest {
     }
 
     @Test
-    void all_behind_an_option_where_nothing_stands_at_the_usual_place() {
+    void all_after_an_option_where_nothing_stands_at_the_usual_place() {
         KeySpec spec =
-                new KeySpec.FixedOrBehindOption(new KeySpec.Range(3, 3, 1), "keys", 6, Map.of("auth", 1, "auth2", 2));
+                new KeySpec.FixedOrAfterOption(new KeySpec.Range(3, 3, 1), "keys", 6, Map.of("auth", 1, "auth2", 2));
 
         assertThat(keys(spec, "MIGRATE host 1 k 0 0 COPY AUTH KEYS")).containsExactly("k");
         assertThat(keys(spec, "MIGRATE host 1  0 0 AUTH2 keys keys KEYS a b")).containsExactly("a", "b");

@@ -13,6 +13,7 @@ import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.SortedSetValue;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// GEOSEARCH and its older relatives: what lies near a place.
@@ -36,8 +37,8 @@ final class GeoSearchCommands {
         table.add(GeoCommands.geo(name, arity, "3.2.0", summary)
                 .flags(WRITE, DENYOOM)
                 .key()
-                .keys(new KeySpec.Behind("store", -arity))
-                .keys(new KeySpec.Behind("storedist", -arity))
+                .keys(new KeySpec.AfterOption("store", -arity, Map.of("count", 1, "storedist", 1)))
+                .keys(new KeySpec.AfterOption("storedist", -arity, Map.of("count", 1, "store", 1)))
                 .runs(in -> search(in, 1, kind, true)));
         table.add(GeoCommands.geo(name + "_ro", arity, "3.2.10", summary)
                 .flags(READONLY)

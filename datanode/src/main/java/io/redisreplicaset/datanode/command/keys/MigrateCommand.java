@@ -47,7 +47,7 @@ final class MigrateCommand {
     private MigrateCommand() {}
 
     static void register(CommandTable table) {
-        KeySpec keys = new KeySpec.FixedOrBehindOption(
+        KeySpec keys = new KeySpec.FixedOrAfterOption(
                 new KeySpec.Range(KEY, KEY, 1), "keys", FIRST_OPTION, Map.of("auth", 1, "auth2", 2));
         table.add(KeyCommands.key("migrate", -6, "2.6.0", "Moves keys to another server.")
                 .flags(FREES_MEMORY, WRITE)

@@ -52,7 +52,7 @@ final class SortCommands {
         table.add(KeyCommands.key("sort", -2, "1.0.0", "Sorts elements, and replies or stores them.")
                 .flags(WRITE, DENYOOM)
                 .key()
-                .keys(new KeySpec.BehindOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1)))
+                .keys(new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1)))
                 .runs(in -> sort(in, true)));
         table.add(KeyCommands.key("sort_ro", -2, "7.0.0", "Sorts elements, and replies them.")
                 .flags(READONLY, MOVABLEKEYS)

@@ -2,10 +2,15 @@ package io.redisreplicaset.datanode.command.streams;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeySpec;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// The words of XREAD and XREADGROUP.
 final class ReadOptions {
+    /// Knows each option of [#parse(int)] that takes arguments.
+    static final KeySpec KEYS = new KeySpec.HalfAfterOption("streams", Map.of("block", 1, "count", 1, "group", 2));
+
     /// Longer than any process lives, and no overflow when it is added to a clock.
     private static final long MOST_NANOS = Long.MAX_VALUE / 2;
 
@@ -16,7 +21,7 @@ final class ReadOptions {
     private long most;
     private boolean needsNoAcknowledgement;
 
-    /// Where the name of the group stands, and behind it the one of the consumer.
+    /// Where the name of the group stands, and after it the one of the consumer.
     private int groupAt;
 
     private int firstKey;

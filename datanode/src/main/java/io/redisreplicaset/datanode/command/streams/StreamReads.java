@@ -7,7 +7,6 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.KeySpec;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
@@ -32,12 +31,12 @@ final class StreamReads {
         table.add(StreamCommands.stream(
                         "xread", -4, "5.0.0", "The entries of streams behind an id, or the next ones to come.")
                 .flags(READONLY, BLOCKING)
-                .keys(new KeySpec.HalfBehind("streams", 1))
+                .keys(ReadOptions.KEYS)
                 .runs(StreamReads::read));
         table.add(StreamCommands.stream(
                         "xreadgroup", -7, "5.0.0", "Entries of streams for a consumer of a group, or the next to come.")
                 .flags(WRITE, BLOCKING)
-                .keys(new KeySpec.HalfBehind("streams", 4))
+                .keys(ReadOptions.KEYS)
                 .runs(StreamReads::readAsConsumer));
     }
 

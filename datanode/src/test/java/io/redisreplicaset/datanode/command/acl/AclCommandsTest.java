@@ -198,4 +198,23 @@ final class AclCommandsTest {
         assertThat(ann.send("SPUBLISH news 1")).isEqualTo(":0");
         assertThat(ann.send("SPUBLISH other 1")).startsWith("-NOPERM").contains("channels");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GEORADIUS app:none 0 0 1 m STORE app:x STORE secret",
+                "GEORADIUS app:none 0 0 1 m STOREDIST app:x STOREDIST secret",
+                "GEORADIUSBYMEMBER app:none member 1 m STORE app:x STORE secret",
+                "GEORADIUS app:none 0 0 1 m STOREDIST store STORE secret",
+                "XREADGROUP COUNT 1 GROUP g streams STREAMS secret >",
+                "XREADGROUP COUNT 1 GROUP streams store STREAMS secret >"
+            })
+    void no_order_of_options_opens_a_closed_key(String request) {
+        admin.send("ACL SETUSER ann on nopass +@all ~app:* ~store ~STORE ~STREAMS");
+        admin.send("SET secret 1");
+        ann.send("AUTH ann any");
+
+        assertThat(ann.send(request)).startsWith("-NOPERM");
+        assertThat(admin.send("EXISTS secret")).isEqualTo(":1");
+    }
 }
