@@ -5,6 +5,9 @@ package io.redisreplicaset.datanode.acl;
 ///
 /// `write set [rw,w]: smove` says that SMOVE reads and writes its first key, and writes all others. What is not fast is
 /// slow, and what is for administrators is dangerous.
+///
+/// Rules are read before there is a table of commands, so some of this is also said there, by flags, and in the manual.
+/// `CommandManualTest` fails where they differ.
 final class CommandFacts {
     static final String ROWS = """
             slow: acl acl|cat acl|genpass acl|help acl|whoami client cluster cluster|countkeysinslot

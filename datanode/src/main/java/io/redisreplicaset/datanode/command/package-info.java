@@ -72,11 +72,16 @@
 ///
 /// 1. Register it in the `register` method of its family, with its facts and what it does. A new family is a folder of
 ///    its own, and a line in `DataNode.commands()` and in the tests' `EngineUnderTest.everyCommand()`.
-/// 2. Add what COMMAND INFO of Redis says of it to `facts.tsv` among the resources of the tests, and what COMMAND DOCS
-///    says to `commands.tsv` among those of `admin`.
-/// 3. Add requests to a file in `transcripts`, with the answers of a real redis-server; a new file is named in
-///    `TranscriptTest`. What it changes replicas hear of: that goes into `propagation.txt`, in the same way.
-/// 4. Draw it in its family in `config/compat/families.py`, and compare: `make fuzz ARGS='--families hash'`.
+/// 2. Give it its ACL categories, and what it does with its keys, in `acl.CommandFacts`. Rules are read before there is
+/// a
+///    table of commands, so they have a list of their own; `CommandManualTest` holds the two together.
+/// 3. Add what COMMAND DOCS of Redis says of it to `commands.tsv` among the resources of `admin`, and what COMMAND INFO
+///    says to `facts.tsv` among those of the tests. `ReportedKeysTest` draws requests from the former.
+/// 4. Add requests to a file in `transcripts`, with the answers of a real redis-server; a new file is named in
+///    `TranscriptTest`.
+/// 5. If it writes: what replicas hear of goes into `propagation.txt`, in the same way, and a pattern into the tests'
+///    `RandomWrites`, which sends it while snapshots and append-only files are written.
+/// 6. Draw it in its family in `config/compat/families.py`, and compare: `make fuzz ARGS='--families hash'`.
 @NullMarked
 package io.redisreplicaset.datanode.command;
 

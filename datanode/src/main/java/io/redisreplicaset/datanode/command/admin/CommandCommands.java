@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -172,24 +171,19 @@ final class CommandCommands {
             }
             in.reply().bulk(words[place]);
             if (withFlags) {
-                CommandReplies.flags(in.reply(), flags(facts, uses, request, place));
+                CommandReplies.flags(in.reply(), flags(facts, uses, request, place == places.getFirst()));
             }
         }
     }
 
-    private static List<String> flags(CommandSpec spec, List<KeyUse> uses, Request request, int place) {
+    private static List<String> flags(CommandSpec spec, List<KeyUse> uses, Request request, boolean isFirst) {
         KnownCommand known = KnownCommands.named(spec.name());
         KeyAccess chosen = known == null ? null : known.accessByOptions(request);
         if (chosen != null) {
             return flags(chosen);
         }
-        return uses.stream()
-                .filter(use -> use.has(request, place))
-                .findFirst()
-                // Redis tells no rule for the keys of some options: what they do stands last.
-                .or(() -> uses.isEmpty() ? Optional.empty() : Optional.of(uses.getLast()))
-                .map(KeyUse::flags)
-                .orElse(List.of());
+        // No command treats its keys in more than two ways: the first key in one, all others in the other.
+        return uses.isEmpty() ? List.of() : (isFirst ? uses.getFirst() : uses.getLast()).flagsOfKey();
     }
 
     /// Of commands whose options decide. What such a one writes takes the place of what there was.
