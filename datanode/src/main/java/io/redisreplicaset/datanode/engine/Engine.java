@@ -90,7 +90,10 @@ public final class Engine {
                 || core.journal().isReplaying()
                 || pause.isPaused(core.clock().unixMillis())
                 || parts.circumstances().gate().isClosed(core.clock().nanos());
-        Expiry expiry = new Expiry(core, leavesData);
+        BooleanSupplier sweepsAsReplica = () -> parts.replication().isReplica()
+                && !core.journal().isReplaying()
+                && !pause.isPaused(core.clock().unixMillis());
+        Expiry expiry = new Expiry(core, leavesData, sweepsAsReplica);
         this.sweeps = new ExpirySweeps(core, expiry);
         this.eviction = new Eviction(core, leavesData, parts, pause);
         this.clientEviction = new ClientEviction(core, this::remove);
@@ -195,7 +198,7 @@ public final class Engine {
         return lookAhead.look(client, buffer, from, to);
     }
 
-    /// Runs one request. Behind it the client may be parked or closing: then no more of it may be run.
+    /// Runs one request. After it the client may be parked or closing: then no more of it may be run.
     ///
     /// @return whether the next request may follow
     public boolean run(Client client, Request request) {

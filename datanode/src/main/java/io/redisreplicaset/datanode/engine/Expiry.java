@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Who deletes expired keys, and when. A master does, as it meets them and in a slow sweep; a replica hides them
 /// and waits for its master's word, so that both hold the same data at the same offset. The same holds for the fields
 /// of a hash, of which many may be over at once: some go each time, and nobody sees the others.
+///
+/// A writable replica sweeps too, for the keys that its own clients have written: [StoredKey#expiresLocally].
 final class Expiry implements KeyLookup, InfoSource {
     /// Keys that one round of the sweep looks at in one database, in a row and at random.
     private static final int KEYS_A_ROUND = 20;
@@ -43,8 +45,8 @@ final class Expiry implements KeyLookup, InfoSource {
     private final Propagation propagation;
     private final NodeStats stats;
     private final KeyspaceEvents events;
-    private final BooleanSupplier isReplica;
-    private final OwnKeys ownKeys;
+    private final BooleanSupplier leavesData;
+    private final BooleanSupplier sweepsAsReplica;
     private final RandomGenerator random;
     private boolean sweeps = true;
     private int sweepDatabase;
@@ -56,15 +58,17 @@ final class Expiry implements KeyLookup, InfoSource {
 
     private int keysExpired;
 
-    Expiry(EngineCore core, BooleanSupplier isReplica) {
+    /// @param leavesData the history is somebody else's, or stands still
+    /// @param sweepsAsReplica this is a replica, and may delete the keys that its own clients have written
+    Expiry(EngineCore core, BooleanSupplier leavesData, BooleanSupplier sweepsAsReplica) {
         this.settings = core.settings();
         this.keyspace = core.keyspace();
         this.deletions = new OwnDeletions(core);
         this.propagation = core.propagation();
         this.stats = core.stats();
         this.events = core.events();
-        this.isReplica = isReplica;
-        this.ownKeys = new OwnKeys(core.keyspace());
+        this.leavesData = leavesData;
+        this.sweepsAsReplica = sweepsAsReplica;
         this.random = core.random();
         this.sweepPlaces = new int[keyspace.databaseCount()];
         this.sweepHashPlaces = new int[keyspace.databaseCount()];
@@ -102,7 +106,7 @@ final class Expiry implements KeyLookup, InfoSource {
         StoredKey found = in.database().find(key, offset, length);
         boolean isOver =
                 found != null && found.isExpired(in.nowMillis()) && !in.client().isUpstream();
-        if (found != null && isOver && isReplica.getAsBoolean()) {
+        if (found != null && isOver && leavesData.getAsBoolean()) {
             // What a writable replica's client writes begins anew, and does not inherit the end of what was there.
             delete(in.database(), found);
             return null;
@@ -110,9 +114,14 @@ final class Expiry implements KeyLookup, InfoSource {
         return living(in, found, FIELDS_A_LOOKUP);
     }
 
-    /// A client of a writable replica has changed data.
+    /// A client of a writable replica has changed data: no master will delete these keys when their time is over.
     void writtenHere(Invocation in) {
-        ownKeys.written(in);
+        in.spec().findKeys(in.request(), keyIndex -> {
+            StoredKey key = in.database().find(in.bytes(keyIndex));
+            if (key != null) {
+                in.database().expireLocally(key);
+            }
+        });
     }
 
     private @Nullable StoredKey living(Invocation in, @Nullable StoredKey found, int mostFields) {
@@ -132,9 +141,9 @@ final class Expiry implements KeyLookup, InfoSource {
     /// A read leaves a key to the sweep where its request has gathered enough.
     private boolean deletesFor(Invocation in) {
         if (in.spec().has(CommandFlag.WRITE)) {
-            return !isReplica.getAsBoolean() || propagation.isOpen();
+            return !leavesData.getAsBoolean() || propagation.isOpen();
         }
-        return !isReplica.getAsBoolean() && in.node().heapRoomBytes() > 0;
+        return !leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0;
     }
 
     /// A hash whose fields are all over is none.
@@ -163,30 +172,26 @@ final class Expiry implements KeyLookup, InfoSource {
     ///
     /// @return whether there is surely more to do
     boolean sweep(Clock clock) {
-        if (isReplica.getAsBoolean()) {
-            ownKeys.sweep(clock.unixMillis(), this::delete);
-            propagation.commit(true);
-            keyspace.endCommand();
-            return false;
-        }
-        ownKeys.forget();
-        if (!sweeps) {
+        boolean isLocal = leavesData.getAsBoolean();
+        if (!sweeps || (isLocal && !sweepsAsReplica.getAsBoolean())) {
             return false;
         }
         keysLookedAt = 0;
         keysExpired = 0;
-        boolean isCut = sweepUntil(clock.nanos() + SWEEP_NANOS * settings.whole(Directives.EXPIRY_EFFORT), clock);
+        long deadline = clock.nanos() + SWEEP_NANOS * settings.whole(Directives.EXPIRY_EFFORT);
+        boolean isCut = sweepUntil(deadline, clock, isLocal);
         propagation.commit(true);
         stats.swept(keysLookedAt, keysExpired);
         stats.expirySweepsCut += isCut ? 1 : 0;
         return isCut;
     }
 
-    private boolean sweepUntil(long deadline, Clock clock) {
+    private boolean sweepUntil(long deadline, Clock clock, boolean isLocal) {
         long nowMillis = clock.unixMillis();
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             Database database = keyspace.database(sweepDatabase);
-            while (sweepRound(database, nowMillis) > EXPIRED_TO_GO_ON) {
+            while ((isLocal ? sweepLocalKeys(database, nowMillis) : sweepRound(database, nowMillis))
+                    > EXPIRED_TO_GO_ON) {
                 if (clock.nanos() > deadline) {
                     return true;
                 }
@@ -196,15 +201,24 @@ final class Expiry implements KeyLookup, InfoSource {
         return false;
     }
 
-    private int sweepRound(Database database, long nowMillis) {
-        int removed = sweepRound(database.expiring(), sweepPlaces, database.index(), key -> {
-            boolean isExpired = key.isExpired(nowMillis);
-            if (isExpired) {
+    private int sweepLocalKeys(Database database, long nowMillis) {
+        return database.locallyExpiringSize() == 0
+                ? 0
+                : sweepKeys(database, key -> key.expiresLocally() && key.isExpired(nowMillis));
+    }
+
+    private int sweepKeys(Database database, Predicate<StoredKey> isDue) {
+        return sweepRound(database.expiring(), sweepPlaces, database.index(), key -> {
+            boolean goes = isDue.test(key);
+            if (goes) {
                 delete(database, key);
             }
-            return isExpired;
+            return goes;
         });
-        return removed
+    }
+
+    private int sweepRound(Database database, long nowMillis) {
+        return sweepKeys(database, key -> key.isExpired(nowMillis))
                 + sweepRound(database.expiringHashes(), sweepHashPlaces, database.index(), key -> {
                     HashValue hash = hash(database, key, nowMillis);
                     boolean isOver = hash.firstTime() < nowMillis;
@@ -252,7 +266,11 @@ final class Expiry implements KeyLookup, InfoSource {
     @Override
     public void describe(String section, InfoReport.Lines lines) {
         if (section.equals("stats")) {
-            lines.add("slave_expires_tracked_keys", ownKeys.size());
+            lines.add(
+                    "slave_expires_tracked_keys",
+                    keyspace.databases().stream()
+                            .mapToLong(Database::locallyExpiringSize)
+                            .sum());
         }
     }
 }

@@ -32,6 +32,7 @@ public final class Database {
     private final KeySample expiring;
     private final KeySample expiringHashes;
     private Table table;
+    private int locallyExpiring;
 
     Database(int index, KeyspaceParts parts, Databases databases) {
         this.index = index;
@@ -48,7 +49,10 @@ public final class Database {
     }
 
     /// Its number among these databases means other data now.
-    void refresh(Databases databases) {
+    ///
+    /// @param itsLocallyExpiring how many of those keys expire locally
+    void refresh(Databases databases, int itsLocallyExpiring) {
+        locallyExpiring = itsLocallyExpiring;
         table = databases.table(index);
         expiring.refresh(databases.expiring(index));
         expiringHashes.refresh(databases.expiringHashes(index));
@@ -65,6 +69,11 @@ public final class Database {
     /// Keys that have an expiry time.
     public int expiringSize() {
         return expiring.size();
+    }
+
+    /// Those of them that [StoredKey#expiresLocally].
+    public int locallyExpiringSize() {
+        return locallyExpiring;
     }
 
     public KeySample expiring() {
@@ -274,6 +283,7 @@ public final class Database {
     private StoredKey add(StoredKey key) {
         if (key.hasExpiry()) {
             expiring.add(key.record());
+            locallyExpiring += key.expiresLocally() ? 1 : 0;
         }
         table.add(key.hash(hashing), key.record());
         return key;
@@ -287,6 +297,7 @@ public final class Database {
     private void replace(StoredKey key, long slot, int record, boolean freesValue) {
         table.replace(slot, record);
         boolean hadExpiry = key.hasExpiry();
+        boolean expiredLocally = key.expiresLocally();
         int place = hadExpiry ? expiring.placeOf(key.record()) : 0;
         if (key.hasFieldTimes()) {
             int hashPlace = expiringHashes.placeOf(key.record());
@@ -310,6 +321,10 @@ public final class Database {
         } else if (key.hasExpiry()) {
             expiring.add(record);
         }
+        if (expiredLocally) {
+            locallyExpiring--;
+            expireLocally(key);
+        }
     }
 
     public void remove(StoredKey key) {
@@ -323,6 +338,7 @@ public final class Database {
         table.remove(hash, table.slotOf(hash, key.record()));
         if (key.hasExpiry()) {
             expiring.remove(expiring.placeOf(key.record()));
+            locallyExpiring -= key.expiresLocally() ? 1 : 0;
         }
         if (key.hasFieldTimes()) {
             expiringHashes.remove(expiringHashes.placeOf(key.record()));
@@ -336,6 +352,14 @@ public final class Database {
             records.expireAt(key, end);
         } else {
             remake(key, end);
+        }
+    }
+
+    /// From now on the key [StoredKey#expiresLocally], if it has an expiry time.
+    public void expireLocally(StoredKey key) {
+        if (key.hasExpiry() && !key.expiresLocally()) {
+            records.expireLocally(key);
+            locallyExpiring++;
         }
     }
 
@@ -363,10 +387,14 @@ public final class Database {
     public StoredKey rename(StoredKey key, byte[] name) {
         int record = records.makeWithValueOf(key, name.length, key.expireAtMillis());
         memory.copyIn(name, 0, records.keyAt(record), name.length);
+        boolean expiredLocally = key.expiresLocally();
         takeOut(key);
         memory.free(key.record());
         StoredKey renamed = add(views.next().of(record));
         placeHash(renamed);
+        if (expiredLocally) {
+            expireLocally(renamed);
+        }
         return renamed;
     }
 

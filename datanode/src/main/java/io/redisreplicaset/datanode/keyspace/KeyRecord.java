@@ -32,6 +32,9 @@ final class KeyRecord implements KeyLayout {
     static final int IS_APART = 0x20;
     static final int HAS_LONG_KEY = 0x40;
 
+    /// Only together with an expiry time: see [StoredKey#expiresLocally].
+    static final int EXPIRES_LOCALLY = 0x80;
+
     private static final int CLOCK_SHIFT = 8;
     private static final long CLOCK = 0xFFFFFF00L;
     private static final int KEY_LENGTH_SHIFT = 32;
@@ -55,7 +58,7 @@ final class KeyRecord implements KeyLayout {
 
     /// The first byte without the encoding.
     static int flags(long header) {
-        return (int) header & (HAS_EXPIRY | IS_APART | HAS_LONG_KEY);
+        return (int) header & (HAS_EXPIRY | IS_APART | HAS_LONG_KEY | EXPIRES_LOCALLY);
     }
 
     static boolean hasLongKey(int keyLength) {

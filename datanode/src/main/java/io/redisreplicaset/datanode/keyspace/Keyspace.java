@@ -122,7 +122,7 @@ public final class Keyspace {
         long removed = database.size();
         if (removed > 0) {
             remains.add(contents.empty(database.index()));
-            database.refresh(contents);
+            database.refresh(contents, 0);
         }
         return removed;
     }
@@ -142,8 +142,9 @@ public final class Keyspace {
     public void swap(int first, int second) {
         if (first != second) {
             contents.swap(first, second);
-            databases.get(first).refresh(contents);
-            databases.get(second).refresh(contents);
+            int ofFirst = databases.get(first).locallyExpiringSize();
+            databases.get(first).refresh(contents, databases.get(second).locallyExpiringSize());
+            databases.get(second).refresh(contents, ofFirst);
         }
     }
 
@@ -158,7 +159,7 @@ public final class Keyspace {
         loaded.contents.enforce();
         remains.addAll(contents.giveUp());
         contents = loaded.contents;
-        databases.forEach(database -> database.refresh(contents));
+        databases.forEach(database -> database.refresh(contents, 0));
     }
 
     /// Lets a keyspace go that [#blank] made and nobody adopts. It can't be used any more.

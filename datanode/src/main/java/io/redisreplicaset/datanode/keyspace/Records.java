@@ -183,6 +183,10 @@ final class Records implements KeySample.Notes {
         setHeader(key, KeyRecord.withClock(key.header(), clock));
     }
 
+    void expireLocally(StoredKey key) {
+        setHeader(key, key.header() | KeyRecord.EXPIRES_LOCALLY);
+    }
+
     private void setHeader(StoredKey key, long header) {
         if (header != key.header()) {
             long at = memory.at(key.record());

@@ -111,6 +111,12 @@ public final class StoredKey {
         return hasExpiry() && nowMillis > expireAtMillis();
     }
 
+    /// Whether a client of a writable replica has written the key, so that no master will delete it when its time is
+    /// over. That holds for as long as the key has an expiry time.
+    public boolean expiresLocally() {
+        return (header & KeyRecord.EXPIRES_LOCALLY) != 0;
+    }
+
     /// What the eviction policy in force has noted about the key's use: 24 bits.
     public int accessClock() {
         return KeyRecord.clock(header);

@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import java.util.Arrays;
+import java.util.Objects;
 
 /// Deleting, naming, copying and asking about keys of any type.
 public final class KeyCommands {
@@ -199,6 +200,10 @@ public final class KeyCommands {
             in.node().events().happened(KeyspaceEvents.NEW_KEY, "new", key, target.index());
         }
         in.node().watches().touched(target, key, 0, key.length);
+        // The engine sees to this for the keys of the client's own database alone.
+        if (in.node().replication().isReplica() && !in.client().isUpstream()) {
+            target.expireLocally(Objects.requireNonNull(target.find(key)));
+        }
     }
 
     static Database database(Invocation in, int index) {

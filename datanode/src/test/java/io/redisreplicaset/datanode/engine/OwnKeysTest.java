@@ -1,0 +1,99 @@
+package io.redisreplicaset.datanode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Keys with an expiry time that a writable replica's own clients have written: no master will ever delete them.
+final class OwnKeysTest {
+    private final EngineUnderTest node = new EngineUnderTest("replica-read-only no");
+    private final ClientUnderTest client = node.client();
+
+    @BeforeEach
+    void a_writable_replica() {
+        node.surroundings.isReplica = true;
+    }
+
+    private String tracked() {
+        return node.engine
+                .info(List.of("stats"))
+                .lines()
+                .filter(line -> line.startsWith("slave_expires_tracked_keys:"))
+                .map(line -> line.substring(line.indexOf(':') + 1))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void the_sweep_deletes_them_and_leaves_those_of_the_master() {
+        node.fromUpstream("SET", "theirs", "v", "PX", "100");
+        client.send("SET own v PX 100");
+        assertThat(tracked()).isEqualTo("1");
+
+        node.pass(101);
+
+        assertThat(node.stored(0)).isOne();
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @Test
+    void many_go_in_one_sweep() {
+        for (int i = 0; i < 1000; i++) {
+            client.send("SET", "k" + i, "v", "PX", "100");
+        }
+
+        node.pass(101);
+
+        assertThat(node.stored(0)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MOVE own 1", "SWAPDB 0 1", "COPY own copy DB 1", "RENAME own other", "APPEND own more"})
+    void they_stay_its_own_wherever_they_go(String request) {
+        client.send("SET own v PX 100");
+        client.send(request);
+
+        node.pass(101);
+
+        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MOVE own 1", "RENAME own other", "APPEND own much-more-than-fits", "SET own w KEEPTTL"})
+    void they_stay_its_own_where_the_master_changes_them_and_keeps_their_time(String request) {
+        client.send("SET own v PX 100");
+        node.fromUpstream(request.split(" ", -1));
+
+        node.pass(101);
+
+        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PERSIST own", "SET own v", "DEL own", "FLUSHDB"})
+    void one_that_expires_no_more_is_not_counted(String request) {
+        client.send("SET own v PX 100");
+
+        client.send(request);
+
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @Test
+    void nothing_is_deleted_while_clients_are_paused() {
+        client.send("SET own v PX 100");
+        client.send("CLIENT PAUSE 1000 WRITE");
+
+        node.pass(500);
+        assertThat(node.stored(0)).isOne();
+
+        node.pass(501);
+        assertThat(node.stored(0)).isZero();
+    }
+}
