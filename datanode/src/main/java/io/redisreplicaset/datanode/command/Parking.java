@@ -49,10 +49,26 @@ public sealed interface Parking {
     /// WAIT and WAITAOF: until enough have acked, or the deadline. Then the count is written, enough or not.
     ///
     /// @param deadlineNanos of the monotonic clock; `Long.MAX_VALUE` for none
-    record ForAcks(LateAnswer count, long deadlineNanos) implements Parking {
+    record ForAcks(AckCount count, long deadlineNanos) implements Parking {
         @Override
         public void letGo() {}
     }
+
+    /// What WAIT or WAITAOF waits for. Of two with the same demand, replicas satisfy the lower offset first.
+    interface AckCount extends LateAnswer {
+        Demand demand();
+
+        /// Up to where the replicas must have the history.
+        long offset();
+
+        /// Whether too few replicas have it so far.
+        boolean lacksReplicas();
+    }
+
+    /// @param replicas how many must have a write
+    /// @param isFsyncedThere they must have it on their disks
+    /// @param isFsyncedHere this node must have it on its disk
+    record Demand(long replicas, boolean isFsyncedThere, boolean isFsyncedHere) {}
 
     /// A command that changed what the node must remember: until the disk has it, or has refused it.
     record ForDisk(LateAnswer answer) implements Parking {

@@ -4,17 +4,20 @@ import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Clients whose request waits: for the end of a pause, for replicas, for another server, for the disk, or for the end
 /// of the process. Nothing more of theirs is run before they have their answer.
 final class ParkedClients {
     /// What a client gets at last.
     interface Service {
-        /// Runs the request that waited. The client may be parked again behind it.
+        /// Runs the request that waited. The client may be parked again after it.
         void run(Client client, Request request);
 
         void answer(Client client, Consumer<RespWriter> answer);
@@ -29,7 +32,13 @@ final class ParkedClients {
     private final Admission admission;
     private final Service service;
     private final FreedClients freed;
-    private final List<Client> clients = new ArrayList<>();
+    private final AckWaits forAcks = new AckWaits();
+
+    /// All of them go on at once, when the pause is over.
+    private final Set<Client> paused = new LinkedHashSet<>();
+
+    /// Each of them waits for something of its own, and briefly: they are asked in each turn.
+    private final Set<Client> others = new LinkedHashSet<>();
 
     ParkedClients(
             EngineCore core,
@@ -46,60 +55,84 @@ final class ParkedClients {
         this.service = service;
     }
 
+    /// @param client has just been parked
     void add(Client client) {
-        clients.add(client);
+        switch (client.parking()) {
+            case Parking.ForAcks acks -> forAcks.add(client, acks);
+            case Parking.Postponed wait when wait.until() == Parking.Until.END_OF_PAUSE -> paused.add(client);
+            case null, default -> others.add(client);
+        }
     }
 
     void remove(Client client) {
-        clients.remove(client);
+        forAcks.remove(client);
+        paused.remove(client);
+        others.remove(client);
     }
 
     /// Serves those who have what they waited for.
     void serve(long nowNanos) {
-        if (clients.isEmpty()) {
-            return;
+        if (!paused.isEmpty()) {
+            pause.endIfOver(core.clock().unixMillis());
+            if (isPauseOver(nowNanos)) {
+                serve(paused, nowNanos);
+            }
         }
-        long nowMillis = core.clock().unixMillis();
-        pause.endIfOver(nowMillis);
-        for (Client client : List.copyOf(clients)) {
-            switch (client.parking()) {
-                case null -> clients.remove(client);
-                case Parking.Postponed(Request request, var _, Parking.Until until) -> {
-                    boolean isDue = switch (until) {
-                        case END_OF_TURN -> true;
-                        case END_OF_PAUSE -> !pause.isPaused(nowMillis) && !admission.parks(nowNanos);
-                        case REPLIES_HAVE_LEFT -> mayGoOn(client);
-                    };
-                    if (isDue && !client.isClosing()) {
-                        retry(client, request);
-                    }
-                }
-                case Parking.ForAcks acks -> answerWait(client, acks, nowNanos);
-                case Parking.ForDisk(var answer) -> {
-                    if (answer.isKnown()) {
-                        answer(client, answer::write);
-                    }
-                }
-                case Parking.ForTransfer wait -> {
-                    if (wait.transfer().isOver()) {
-                        clients.remove(client);
-                        run(client, client.retryBehind(wait));
-                    }
-                }
-                case Parking.ForShutdown() -> answerShutdown(client);
-                case Parking.ForKeys _ -> throw new IllegalStateException("it waits among the blocked clients");
+        serve(others, nowNanos);
+        for (Client client : forAcks.due(nowNanos)) {
+            if (client.parking() instanceof Parking.ForAcks acks) {
+                answer(client, acks.count()::write);
             }
         }
     }
 
-    /// Whether replies have left since [#serve] for which a request waits: nothing else would wake the loop.
-    boolean wantTurn() {
-        for (Client client : clients) {
-            if (client.waitsForReplies() && mayGoOn(client)) {
-                return true;
-            }
+    private void serve(Set<Client> clients, long nowNanos) {
+        if (!clients.isEmpty()) {
+            // A request that runs may park its client again, and may close others.
+            List.copyOf(clients).forEach(client -> serve(client, nowNanos));
         }
-        return false;
+    }
+
+    private void serve(Client client, long nowNanos) {
+        switch (client.parking()) {
+            case null -> remove(client);
+            case Parking.Postponed(Request request, var _, Parking.Until until) -> {
+                boolean isDue = switch (until) {
+                    case END_OF_TURN -> true;
+                    case END_OF_PAUSE -> isPauseOver(nowNanos);
+                    case REPLIES_HAVE_LEFT -> mayGoOn(client);
+                };
+                if (isDue && !client.isClosing()) {
+                    retry(client, request);
+                }
+            }
+            case Parking.ForDisk(var answer) -> {
+                if (answer.isKnown()) {
+                    answer(client, answer::write);
+                }
+            }
+            case Parking.ForTransfer wait -> {
+                if (wait.transfer().isOver()) {
+                    remove(client);
+                    run(client, client.retryBehind(wait));
+                }
+            }
+            case Parking.ForShutdown() -> answerShutdown(client);
+            case Parking.ForAcks _, Parking.ForKeys _ ->
+                throw new IllegalStateException("client " + client.id() + " is not among those who wait as it does");
+        }
+    }
+
+    private boolean isPauseOver(long nowNanos) {
+        return !pause.isPaused(core.clock().unixMillis()) && !admission.parks(nowNanos);
+    }
+
+    /// Whether replies have left since [#serve(long)] for which a request waits: nothing else would wake the loop.
+    boolean wantTurn() {
+        if (others.isEmpty()) {
+            return false;
+        }
+        return others.stream().anyMatch(client -> client.waitsForReplies() && mayGoOn(client));
     }
 
     private boolean mayGoOn(Client client) {
@@ -119,13 +152,6 @@ final class ParkedClients {
         freed.add(client);
     }
 
-    private void answerWait(Client client, Parking.ForAcks acks, long nowNanos) {
-        if (!acks.count().isKnown() && nowNanos - acks.deadlineNanos() < 0) {
-            return;
-        }
-        answer(client, acks.count()::write);
-    }
-
     /// CLIENT UNBLOCK: ends a WAIT before its time.
     ///
     /// @return whether there was one
@@ -133,7 +159,7 @@ final class ParkedClients {
         if (!(client.parking() instanceof Parking.ForAcks acks)) {
             return false;
         }
-        clients.remove(client);
+        remove(client);
         service.answerMeanwhile(client, reply -> {
             if (isError) {
                 BlockedClients.failForced(core, client, reply);
@@ -157,15 +183,16 @@ final class ParkedClients {
     }
 
     private void letGo(Client client) {
-        clients.remove(client);
+        remove(client);
         client.unpark();
     }
 
-    /// Answers some of them with their last reply, and closes their connections. Another client's burst may be under
-    /// way, whose replies are gathered meanwhile: these do not go there. Of whom other replies
-    /// are held hears nothing: nobody knows what becomes of those, and this one would come before them.
+    /// Sends some of the clients an error as their last reply, and closes their connections.
     void sendAway(Predicate<Client> who, String error) {
-        for (Client client : List.copyOf(clients)) {
+        List<Client> all = Stream.of(paused, others, forAcks.all())
+                .flatMap(Collection::stream)
+                .toList();
+        for (Client client : all) {
             if (who.test(client)) {
                 sendAway(client, error);
             }
@@ -176,9 +203,11 @@ final class ParkedClients {
         letGo(client);
         client.closeAfterReply();
         if (client.heldBytes() > 0) {
+            // Earlier replies are still held for the quorum: the client would take the error for the first of them.
             core.replyGate().drop(client);
             return;
         }
+        // Not the engine's own writer: that may be in the middle of another client's replies.
         RespWriter lastWords = new RespWriter(128);
         lastWords.error(error);
         core.stats().netOutputBytes += lastWords.length();

@@ -37,6 +37,7 @@
 /// | [Admission], [Circumstances], [DataGate] | whether a command may run, as this node is now |
 /// | [ConnectionLimit] | `maxclients`, and the places that are kept for the set |
 /// | [PauseGate], [WriteHold], `ParkedClients` | which requests wait, and what becomes of those that do |
+/// | `AckWaits` | the clients in WAIT and WAITAOF, ordered so that a turn looks at few of them |
 /// | `BlockedClients` | requests that wait for keys |
 /// | `FreedClients` | clients that have waited, and have sent more meanwhile |
 /// | `IdleClients` | `timeout`: clients that have asked for nothing for long |
@@ -51,7 +52,7 @@
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
 /// | `Scripts`, `ScriptRun`, `ScriptHeap` | scripts, the commands that they call, and the memory that they take |
 /// | [Functions] | the libraries of functions, as data |
-/// | [Expiry], [OwnKeys] | who deletes expired keys, and when |
+/// | [Expiry] | who deletes expired keys, and when |
 /// | `OwnDeletions` | deletes what no client has deleted, and tells everybody |
 /// | `ExpirySweeps` | when expired keys are looked for that nobody asks for |
 /// | [Eviction], [MemoryUse], [MemoryShares] | `maxmemory`: which keys go, what is used, and how much may be |

@@ -36,6 +36,13 @@ public final class FakeSurroundings {
     public boolean isShuttingDown;
     public boolean knowsUpstream;
     public int replicasWithEverything;
+
+    /// Those replicas have no more than this of the history.
+    long ackedOffset = Long.MAX_VALUE;
+
+    /// How often somebody has asked how many replicas have an offset.
+    int replicasCounted;
+
     public long partWantsTurnWithinNanos = Long.MAX_VALUE;
 
     /// What the set says of writes, and of reads.
@@ -215,7 +222,8 @@ public final class FakeSurroundings {
 
         @Override
         public int replicasAt(long offset) {
-            return offset == 0 || replicasWithEverything > 0 ? replicasWithEverything : 0;
+            replicasCounted++;
+            return offset <= ackedOffset ? replicasWithEverything : 0;
         }
 
         @Override

@@ -119,10 +119,20 @@ public final class ReplicationCommands {
     }
 
     /// What WAIT waits for.
-    private record Copies(ReplicationControl replication, long offset, long wanted) implements Parking.LateAnswer {
+    private record Copies(ReplicationControl replication, long offset, long wanted) implements Parking.AckCount {
+        @Override
+        public Parking.Demand demand() {
+            return new Parking.Demand(wanted, false, false);
+        }
+
+        @Override
+        public boolean lacksReplicas() {
+            return replication.replicasAt(offset) < wanted;
+        }
+
         @Override
         public boolean isKnown() {
-            return replication.replicasAt(offset) >= wanted;
+            return !lacksReplicas();
         }
 
         @Override

@@ -5,11 +5,15 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.function.BooleanSupplier;
 
 /// WAITAOF, of Redis 7.2: waits until what a client wrote is fsynced, here and on replicas.
-final class WaitAofCommand implements Parking.LateAnswer {
+final class WaitAofCommand implements Parking.AckCount {
+    private static final String NO_FILE = "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.";
+
+    private final Settings settings;
     private final ReplicationControl replication;
     private final BooleanSupplier isSyncedHere;
     private final long offset;
@@ -17,6 +21,7 @@ final class WaitAofCommand implements Parking.LateAnswer {
     private final long wantedReplicas;
 
     private WaitAofCommand(Invocation in, boolean wantsLocal, long wantedReplicas) {
+        this.settings = in.node().settings();
         this.replication = in.node().replication();
         this.isSyncedHere = in.node().appendOnly().syncSoon();
         this.offset = in.client().lastWriteOffset();
@@ -32,7 +37,7 @@ final class WaitAofCommand implements Parking.LateAnswer {
             throw new ErrorReply("ERR WAITAOF cannot be used with replica instances.");
         }
         if (wantsLocal && !in.node().settings().isOn(Directives.APPEND_ONLY)) {
-            throw new ErrorReply("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+            throw new ErrorReply(NO_FILE);
         }
         WaitAofCommand wait = new WaitAofCommand(in, wantsLocal, replicas);
         if (wait.isKnown() || in.isInTransaction()) {
@@ -43,12 +48,36 @@ final class WaitAofCommand implements Parking.LateAnswer {
     }
 
     @Override
+    public Parking.Demand demand() {
+        return new Parking.Demand(wantedReplicas, true, wantsLocal);
+    }
+
+    @Override
+    public long offset() {
+        return offset;
+    }
+
+    @Override
+    public boolean lacksReplicas() {
+        return replication.replicasSyncedTo(offset) < wantedReplicas;
+    }
+
+    @Override
     public boolean isKnown() {
-        return (!wantsLocal || isSyncedHere.getAsBoolean()) && replication.replicasSyncedTo(offset) >= wantedReplicas;
+        return hasLostItsFile() || ((!wantsLocal || isSyncedHere.getAsBoolean()) && !lacksReplicas());
+    }
+
+    /// CONFIG SET has turned the file off meanwhile: no fsync will ever come.
+    private boolean hasLostItsFile() {
+        return wantsLocal && !settings.isOn(Directives.APPEND_ONLY);
     }
 
     @Override
     public void write(RespWriter reply) {
+        if (hasLostItsFile()) {
+            reply.error(NO_FILE);
+            return;
+        }
         reply.array(2);
         reply.integer(isSyncedHere.getAsBoolean() ? 1 : 0);
         reply.integer(replication.replicasSyncedTo(offset));

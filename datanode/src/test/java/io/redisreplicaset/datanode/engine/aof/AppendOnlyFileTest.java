@@ -109,6 +109,19 @@ final class AppendOnlyFileTest {
     }
 
     @Test
+    void waitaof_ends_with_an_error_when_the_file_is_turned_off() {
+        AofNode aof = AofNode.alone(folder, "appendfsync no");
+        aof.client.send("SET a 1");
+        assertThat(aof.client.send("WAITAOF 1 1 0")).isEmpty();
+
+        aof.node.client().send("CONFIG SET appendonly no");
+        aof.pass(1);
+
+        assertThat(aof.client.received())
+                .isEqualTo("-ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+    }
+
+    @Test
     void a_full_disk_refuses_writes_serves_reads_and_is_tried_again() {
         AofNode aof = AofNode.alone(folder);
         ClientUnderTest unlucky = aof.node.client();

@@ -1,0 +1,79 @@
+package io.redisreplicaset.datanode.engine;
+
+import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.Parking;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The clients in WAIT and WAITAOF. Those who ask for the same stand in one row, by offset: where the first one lacks
+/// replicas, all do. So a turn looks at one client of each row, and at those whose wait is over.
+final class AckWaits {
+    /// @param arrival counts the waits
+    private record Wait(Client client, Parking.AckCount count, long deadlineNanos, long arrival) {}
+
+    private static final Comparator<Wait> BY_ARRIVAL = Comparator.comparingLong(Wait::arrival);
+    private static final Comparator<Wait> BY_OFFSET =
+            Comparator.<Wait>comparingLong(wait -> wait.count.offset()).thenComparing(BY_ARRIVAL);
+
+    private final Map<Client, Wait> waits = new LinkedHashMap<>();
+    private final Map<Parking.Demand, Set<Wait>> rows = new HashMap<>();
+    private final Set<Wait> deadlines =
+            new TreeSet<>(Comparator.comparingLong(Wait::deadlineNanos).thenComparing(BY_ARRIVAL));
+    private long arrivals;
+
+    void add(Client client, Parking.ForAcks acks) {
+        Wait wait = new Wait(client, acks.count(), acks.deadlineNanos(), arrivals++);
+        waits.put(client, wait);
+        rows.computeIfAbsent(wait.count.demand(), _ -> new TreeSet<>(BY_OFFSET)).add(wait);
+        if (wait.deadlineNanos != Long.MAX_VALUE) {
+            deadlines.add(wait);
+        }
+    }
+
+    void remove(Client client) {
+        Wait wait = waits.remove(client);
+        if (wait != null) {
+            deadlines.remove(wait);
+            Set<Wait> row = Objects.requireNonNull(rows.get(wait.count.demand()));
+            row.remove(wait);
+            if (row.isEmpty()) {
+                rows.remove(wait.count.demand());
+            }
+        }
+    }
+
+    Collection<Client> all() {
+        return waits.keySet();
+    }
+
+    /// Those who have what they wait for, or whose time is over, in the order in which they came.
+    List<Client> due(long nowNanos) {
+        if (waits.isEmpty()) {
+            return List.of();
+        }
+        Set<Wait> due = new TreeSet<>(BY_ARRIVAL);
+        for (Set<Wait> row : rows.values()) {
+            for (Wait wait : row) {
+                if (wait.count.isKnown()) {
+                    due.add(wait);
+                } else if (wait.count.lacksReplicas()) {
+                    break;
+                }
+            }
+        }
+        for (Wait wait : deadlines) {
+            if (nowNanos - wait.deadlineNanos < 0) {
+                break;
+            }
+            due.add(wait);
+        }
+        return due.stream().map(Wait::client).toList();
+    }
+}
