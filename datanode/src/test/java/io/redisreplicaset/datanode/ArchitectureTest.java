@@ -9,6 +9,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.File;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,6 +64,7 @@ final class ArchitectureTest {
                     "config",
                     "failure",
                     "keyspace",
+                    "linux",
                     "login",
                     "memory",
                     "replication",
@@ -93,6 +97,7 @@ final class ArchitectureTest {
                     "config",
                     "failure",
                     "keyspace",
+                    "linux",
                     "login",
                     "memory",
                     "replication",
@@ -217,6 +222,18 @@ final class ArchitectureTest {
                     .because("decisions are values; the edge carries them out")
                     .check(OURS);
         }
+    }
+
+    @Test
+    void the_engine_leaves_files_to_the_threads_of_the_disk() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + ".engine..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Files.class, FileChannel.class, File.class)
+                .because("all clients wait while the owner waits for a disk")
+                .check(OURS);
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotAux;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
-import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotFile;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
@@ -16,8 +15,6 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbVisitor;
 import io.redisreplicaset.datanode.script.FunctionLibraries;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -149,11 +146,10 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     }
 
     private void removeFile() {
-        try {
-            Files.deleteIfExists(Path.of(folder).toAbsolutePath().resolve(fileName));
-        } catch (IOException stays) {
-            core.log().warning("Could not remove " + fileName + ", the next start will: " + PlainReason.of(stays));
-        }
+        disk.remove(
+                folder,
+                fileName,
+                why -> core.log().warning("Could not remove " + fileName + ", the next start will: " + why));
     }
 
     @Override

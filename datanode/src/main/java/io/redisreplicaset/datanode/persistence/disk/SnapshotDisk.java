@@ -99,6 +99,19 @@ public final class SnapshotDisk {
         });
     }
 
+    /// Removes a snapshot in the background, if it is there: for a large one that takes seconds.
+    ///
+    /// @param refused hears on the owner's thread why the file stays
+    public void remove(String folder, String fileName, Consumer<String> refused) {
+        disk.execute(() -> {
+            try {
+                volume.remove(absolute(folder).resolve(fileName));
+            } catch (IOException stays) {
+                owner.execute(() -> refused.accept(DiskReason.of(stays)));
+            }
+        });
+    }
+
     /// Whether one more file may be begun in the background; if so, [#create] must follow.
     boolean mayBeginFile() {
         if (filesAhead.get() >= MAX_FILES_AHEAD) {

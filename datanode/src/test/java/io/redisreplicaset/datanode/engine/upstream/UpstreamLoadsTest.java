@@ -212,6 +212,7 @@ final class UpstreamLoadsTest {
 
         assertThat(node.digest()).isEqualTo(master.digest());
         assertThat(node.logged).anyMatch(line -> line.contains("not kept on disk"));
+        disk.turns(1);
         assertThat(disk.temporaries()).isEmpty();
     }
 
@@ -275,5 +276,16 @@ final class UpstreamLoadsTest {
         beginToLoadFromFile();
 
         assertThat(node.core.loadProgress().isBrief()).isFalse();
+    }
+
+    @Test
+    void the_file_of_a_load_that_was_given_up_is_removed_by_the_thread_of_the_disk() throws IOException {
+        beginToLoadFromFile();
+
+        load.cancel();
+        assertThat(disk.temporaries()).hasSize(1);
+
+        disk.turns(1);
+        assertThat(disk.temporaries()).isEmpty();
     }
 }
