@@ -43,6 +43,8 @@ public final class Directives {
 
     // General
     public static final Directive<Boolean> DAEMONIZE = yesNo("daemonize", false, Change.START);
+    public static final Directive<String> SUPERVISED =
+            choice("supervised", "no", Change.START, "no", "auto", "systemd");
     public static final Directive<String> PID_FILE = text("pidfile", "", Change.START);
     public static final Directive<String> LOG_LEVEL =
             choice("loglevel", "notice", Change.LIVE, "debug", "verbose", "notice", "warning", "nothing");

@@ -27,7 +27,6 @@ final class InertDirectives {
     }
 
     private void process() {
-        choice("supervised", "no", "no", "auto", "systemd", "upstart");
         yesNo("set-proc-title", true);
         text("proc-title-template", "{title} {listen-addr} {server-mode}");
         yesNo("disable-thp", true);
@@ -52,7 +51,7 @@ final class InertDirectives {
     }
 
     /// Whoever says yes to these has what he wants: tables grow and shrink by and by, holes between the data are
-    /// closed, and much memory is freed in slices behind the command that needs it no more. Nobody is warned.
+    /// closed, and much memory is freed in slices after the command that needs it no more. Nobody is warned.
     private void inAnyCase() {
         granted("activerehashing", null, true);
         granted("activedefrag", null, false);

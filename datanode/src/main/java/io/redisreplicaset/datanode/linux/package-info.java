@@ -1,4 +1,10 @@
-/// The way to what Linux can do and Java can't ask of it: [CFunction].
+/// The way to what Linux can do and Java can't ask of it.
+///
+/// | file | duty |
+/// |---|---|
+/// | [CFunction] | a function of the C library |
+/// | [ProcSelf] | what the kernel tells of this process |
+/// | [UnixDatagram] | one message to a local socket |
 @NullMarked
 package io.redisreplicaset.datanode.linux;
 

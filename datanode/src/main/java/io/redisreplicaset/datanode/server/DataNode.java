@@ -72,6 +72,7 @@ final class DataNode {
     private final Settings settings;
     private final LogWriter log;
     private final Exit exit;
+    private final Systemd systemd;
     private final OwnerLoop loop;
     private final EngineCore core;
     private final Optional<Membership> membership;
@@ -102,6 +103,7 @@ final class DataNode {
         SystemClock clock = new SystemClock();
         loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock);
         exit = new Exit(loop);
+        systemd = Systemd.of(settings);
         PooledByteBufAllocator allocator = PooledByteBufAllocator.DEFAULT;
         SystemMemory.fit(settings, log);
         Memory memory = SystemMemory.reserve(settings);
@@ -133,8 +135,8 @@ final class DataNode {
         TransferLinks transfers = new TransferLinks(loop);
         List<EnginePart> parts =
                 new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
-        List<InfoSource> info = new ArrayList<>(
-                List.of(new ServerLines(loop.kind(), line.file()), snapshots, aof, replication, transfers, shutdown));
+        List<InfoSource> info = new ArrayList<>(List.of(
+                new ServerLines(loop.kind(), line.file(), systemd), snapshots, aof, replication, transfers, shutdown));
         membership.ifPresent(present -> {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
@@ -178,7 +180,7 @@ final class DataNode {
         files.writePid(log);
     }
 
-    /// Whoever waits for this line, as Redis's own tests do, can connect behind it.
+    /// Whoever waits for this line, as Redis's own tests do, can connect after it.
     private void banner() {
         log.raw("rrs-node " + Release.ours() + " (speaks as Redis " + Release.REDIS_COMPATIBLE + ") Port: "
                 + settings.whole(Directives.PORT) + " PID: "
@@ -265,8 +267,11 @@ final class DataNode {
         boolean isMaster = settings.get(Directives.REPLICA_OF).isNone() && membership.isEmpty();
         if (sentinel.isEmpty()) {
             loading.begin(isMaster, new AfterLoad(replication.restoring()));
+        } else {
+            systemd.ready(settings, log);
         }
         loop.run(engine);
+        systemd.stopping(log);
         listeners.flush();
         listeners.close();
         admin.close();
@@ -306,6 +311,7 @@ final class DataNode {
                 return;
             }
             log.log(NodeLog.Level.NOTICE, "Ready to accept connections");
+            systemd.ready(settings, log);
         }
     }
 

@@ -69,7 +69,9 @@ public final class DataNodeMain {
         DataNode node;
         try {
             line = CommandLine.parse(arguments);
-            if (line.settings().isOn(Directives.DAEMONIZE) && !Daemon.isThisProcess()) {
+            if (line.settings().isOn(Directives.DAEMONIZE)
+                    && !Daemon.isThisProcess()
+                    && !Systemd.of(line.settings()).supervises()) {
                 return Daemon.start(arguments) ? 0 : START_FAILED;
             }
             PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());

@@ -10,14 +10,13 @@ import java.util.Optional;
 /// What INFO tells of the process.
 ///
 /// @param file the configuration file; empty where there is none
-record ServerLines(TransportKind transport, Optional<Path> file) implements InfoSource {
+record ServerLines(TransportKind transport, Optional<Path> file, Systemd systemd) implements InfoSource {
     @Override
     public void describe(String section, InfoReport.Lines lines) {
         if (section.equals("server")) {
             lines.add("monotonic_clock", "System.nanoTime")
                     .add("multiplexing_api", transport.name().toLowerCase(Locale.ROOT))
-                    // It tells no supervisor of itself: whoever starts it looks at its ports.
-                    .add("process_supervised", "no")
+                    .add("process_supervised", systemd.supervises() ? "systemd" : "no")
                     .add("executable", ProcessHandle.current().info().command().orElse(""))
                     .add("config_file", file.map(Path::toString).orElse(""));
         }

@@ -29,7 +29,7 @@
 /// | `Signals`, `StdinWatch`, `Exit` | SIGTERM and SIGINT; ends the node with its supervisor; the way out |
 /// | `AbortReport` | SIGABRT: where the threads were |
 /// | `SystemClock`, `SystemMemory` | the machine's clocks; what memory there is for this process |
-/// | `Daemon` | `daemonize` |
+/// | `Daemon`, `Systemd` | `daemonize`; `supervised` |
 /// | `OomScore` | `oom-score-adj` |
 ///
 /// | who looks at it | duty |

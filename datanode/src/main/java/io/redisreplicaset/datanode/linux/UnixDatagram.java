@@ -1,0 +1,53 @@
+package io.redisreplicaset.datanode.linux;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+
+/// Sends one message to a local socket of datagrams, for which Java has no channel: see unix(7). The numbers are the
+/// same on x86-64 and on ARM.
+public final class UnixDatagram {
+    private static final short AF_UNIX = 1;
+    private static final int SOCK_DGRAM = 2;
+    private static final int SOCK_CLOEXEC = 0x80000;
+    private static final int MSG_DONTWAIT = 0x40;
+    private static final int MOST_NAME_BYTES = 107;
+
+    private UnixDatagram() {}
+
+    /// Never waits for the receiver.
+    ///
+    /// @param socket a path, or `@` and a name of the abstract namespace
+    public static void send(String socket, String message) throws IOException {
+        byte[] name = socket.getBytes(StandardCharsets.UTF_8);
+        if (name.length > MOST_NAME_BYTES || !(socket.startsWith("/") || socket.startsWith("@"))) {
+            throw new IOException("wanted an absolute path or @name of at most " + MOST_NAME_BYTES + " bytes");
+        }
+        if (name[0] == '@') {
+            name[0] = 0;
+        }
+        int descriptor = require("socket", AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment to = arena.allocate(Short.BYTES + name.length, Short.BYTES);
+            to.set(JAVA_SHORT, 0, AF_UNIX);
+            MemorySegment.copy(name, 0, to, JAVA_BYTE, Short.BYTES, name.length);
+            MemorySegment text = arena.allocateFrom(JAVA_BYTE, message.getBytes(StandardCharsets.UTF_8));
+            int _ = require(
+                    "sendto", descriptor, text.address(), text.byteSize(), MSG_DONTWAIT, to.address(), to.byteSize());
+        } finally {
+            new CFunction("close").call(descriptor);
+        }
+    }
+
+    private static int require(String function, long... arguments) throws IOException {
+        CFunction.Result result = new CFunction(function).call(arguments);
+        if (result.asInt() < 0) {
+            throw new IOException(function + " failed with errno " + result.errno());
+        }
+        return result.asInt();
+    }
+}
