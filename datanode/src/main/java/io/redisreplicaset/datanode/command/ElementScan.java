@@ -3,36 +3,53 @@ package io.redisreplicaset.datanode.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// HSCAN, SSCAN and ZSCAN: some elements of a value, and where to go on.
 public final class ElementScan {
     /// One step through a value.
     @FunctionalInterface
-    public interface Steps {
-        /// @param found hears of each element, and of what is shown behind it
+    public interface Steps<V> {
+        /// @param found hears of each element, and of what is shown after it
         /// @return the cursor of the next step, 0 at the end
-        long step(long cursor, Found found);
+        long step(V value, long cursor, Found found);
     }
 
     /// Hears of elements.
     @FunctionalInterface
     public interface Found {
-        void element(byte[] element, byte[]... shownBehind);
+        void element(byte[] element, byte[]... shownAfter);
     }
+
+    private static final int CURSOR_AT = 2;
 
     private ElementScan() {}
 
-    public static void reply(Invocation in, ScanOptions options, Steps steps) {
+    /// Of several mistakes the client hears the same one as from Redis: the cursor, the key's type, an option.
+    ///
+    /// @param lookup finds the value; null where the key is not there
+    public static <V> void reply(Invocation in, Supplier<@Nullable V> lookup, Steps<V> steps) {
+        long _ = ScanOptions.cursor(in.text(CURSOR_AT));
+        V value = lookup.get();
+        if (value == null) {
+            replyEmpty(in);
+        } else {
+            reply(in, ScanOptions.parse(in, CURSOR_AT, false), value, steps);
+        }
+    }
+
+    private static <V> void reply(Invocation in, ScanOptions options, V value, Steps<V> steps) {
         List<byte[]> shown = new ArrayList<>();
         long[] met = {0};
         long cursor = options.cursor();
         long stepsLeft = options.count() * ScanOptions.STEPS_FOR_EACH;
         do {
-            cursor = steps.step(cursor, (element, shownBehind) -> {
+            cursor = steps.step(value, cursor, (element, shownAfter) -> {
                 met[0]++;
                 if (options.matches(element)) {
                     shown.add(element);
-                    shown.addAll(List.of(shownBehind));
+                    shown.addAll(List.of(shownAfter));
                 }
             });
         } while (cursor != 0 && --stepsLeft > 0 && met[0] < options.count());
@@ -44,7 +61,7 @@ public final class ElementScan {
     }
 
     /// Nothing is there to be walked over.
-    public static void replyEmpty(Invocation in) {
+    private static void replyEmpty(Invocation in) {
         in.reply().array(2);
         in.reply().bulk("0");
         in.reply().array(0);

@@ -19,7 +19,7 @@ public record ScanOptions(
 
     private static final int DEFAULT_COUNT = 10;
 
-    /// @param cursorAt the position of the cursor, behind which the options stand
+    /// @param cursorAt the position of the cursor, after which the options stand
     /// @throws ErrorReply something else is there
     public static ScanOptions parse(Invocation in, int cursorAt, boolean knowsTypes) {
         long cursor = cursor(in.text(cursorAt));
@@ -47,7 +47,7 @@ public record ScanOptions(
         return new ScanOptions(cursor, Math.min(count, Integer.MAX_VALUE), pattern, type);
     }
 
-    private static long cursor(String text) {
+    static long cursor(String text) {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException notCursor) {

@@ -56,12 +56,12 @@ final class ReplyWriter {
 
     private void table(LuaTable table) {
         if (table.get("err") instanceof LuaString text) {
-            // An error is text, which ends at a NUL.
+            // An error is text, which ends at a NUL. So is a status.
             LuaString shown = LuaString.of(text.beforeNul());
             line('-', shown);
             host.answersError(shown.latin(), table.get(RedisLibrary.IS_COUNTED).isTrue());
         } else if (table.get("ok") instanceof LuaString text) {
-            line('+', text);
+            line('+', LuaString.of(text.beforeNul()));
         } else if (table.get("double") instanceof LuaNumber number) {
             reply.decimal(FloatText.text(number.value()));
         } else if (table.get("map") instanceof LuaTable map) {

@@ -17,7 +17,6 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
-import io.redisreplicaset.datanode.command.ScanOptions;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -219,13 +218,8 @@ public final class HashCommands {
     }
 
     private static void scan(Invocation in) {
-        ScanOptions options = ScanOptions.parse(in, 2, false);
-        HashValue hash = in.hash(in.read(1));
-        if (hash == null) {
-            ElementScan.replyEmpty(in);
-        } else {
-            ElementScan.reply(in, options, (cursor, found) -> hash.scan(cursor, found::element));
-        }
+        ElementScan.<HashValue>reply(
+                in, () -> in.hash(in.read(1)), (hash, cursor, found) -> hash.scan(cursor, found::element));
     }
 
     private static void random(Invocation in) {

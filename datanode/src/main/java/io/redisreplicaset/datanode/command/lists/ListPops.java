@@ -29,11 +29,11 @@ final class ListPops {
         table.add(ListCommands.list("lmpop", -4, "7.0.0", "Takes elements off the first list that has any.")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1)
-                .runs(in -> popFromFirst(in, 1, -1)));
+                .runs(in -> popFromFirst(in, 1, false)));
         table.add(ListCommands.list("blmpop", -5, "7.0.0", "Takes elements off the first list that has any, or waits.")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .countedKeys(2)
-                .runs(in -> popFromFirst(in, 2, in.timeoutNanos(1))));
+                .runs(in -> popFromFirst(in, 2, true)));
     }
 
     private static void pop(CommandTable table, String name, String summary, boolean atHead) {
@@ -129,8 +129,8 @@ final class ListPops {
     }
 
     /// @param countAt where it says how many keys there are
-    /// @param timeoutNanos below 0 for who does not wait
-    private static void popFromFirst(Invocation in, int countAt, long timeoutNanos) {
+    /// @param waits its first argument is a timeout, which is read last, as Redis does
+    private static void popFromFirst(Invocation in, int countAt, boolean waits) {
         int keys = (int) in.whole(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
         int whereAt = countAt + 1 + Math.min(keys, in.count());
         if (whereAt >= in.count()) {
@@ -144,6 +144,7 @@ final class ListPops {
             }
             count = in.whole(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
         }
+        long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
         for (int i = countAt + 1; i < whereAt; i++) {
             StoredKey key = in.looksAt(i) ? in.write(i) : null;
             ListValue list = listFor(in, key);
@@ -157,7 +158,7 @@ final class ListPops {
                 return;
             }
         }
-        if (timeoutNanos < 0) {
+        if (!waits) {
             in.reply().nilArray();
         } else {
             in.waitForKeys(countAt + 1, whereAt - 1, timeoutNanos, true);

@@ -13,7 +13,6 @@ import io.redisreplicaset.datanode.command.ElementRemoval;
 import io.redisreplicaset.datanode.command.ElementScan;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
-import io.redisreplicaset.datanode.command.ScanOptions;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.value.SetValue;
@@ -163,12 +162,7 @@ public final class SetCommands {
     }
 
     private static void scan(Invocation in) {
-        ScanOptions options = ScanOptions.parse(in, 2, false);
-        SetValue set = in.set(in.read(1));
-        if (set == null) {
-            ElementScan.replyEmpty(in);
-        } else {
-            ElementScan.reply(in, options, (cursor, found) -> set.scan(cursor, found::element));
-        }
+        ElementScan.<SetValue>reply(
+                in, () -> in.set(in.read(1)), (set, cursor, found) -> set.scan(cursor, found::element));
     }
 }

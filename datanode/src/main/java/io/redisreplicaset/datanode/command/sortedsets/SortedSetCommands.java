@@ -16,7 +16,6 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
-import io.redisreplicaset.datanode.command.ScanOptions;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -122,18 +121,10 @@ public final class SortedSetCommands {
     }
 
     private static void scan(Invocation in) {
-        ScanOptions options = ScanOptions.parse(in, 2, false);
-        SortedSetValue set = in.sortedSet(in.read(1));
-        if (set == null) {
-            ElementScan.replyEmpty(in);
-            return;
-        }
-        boolean isPacked = set.encoding() == Encoding.SHORT_SORTED_SET;
-        ElementScan.reply(
-                in,
-                options,
-                (cursor, found) ->
-                        set.scan(cursor, (member, score) -> found.element(member, scanText(score, isPacked))));
+        ElementScan.<SortedSetValue>reply(in, () -> in.sortedSet(in.read(1)), (set, cursor, found) -> {
+            boolean isPacked = set.encoding() == Encoding.SHORT_SORTED_SET;
+            return set.scan(cursor, (member, score) -> found.element(member, scanText(score, isPacked)));
+        });
     }
 
     /// Redis shows a packed score as it keeps it: a whole number with all of its digits.

@@ -28,12 +28,12 @@ final class SortedSetPops {
         table.add(SortedSetCommands.sortedSet("zmpop", -4, "7.0.0", "Takes members of the first set that has any.")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1)
-                .runs(in -> popFromFirst(in, 1, -1)));
+                .runs(in -> popFromFirst(in, 1, false)));
         table.add(SortedSetCommands.sortedSet(
                         "bzmpop", -5, "7.0.0", "Takes members of the first set that has any, or waits.")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
                 .countedKeys(2)
-                .runs(in -> popFromFirst(in, 2, in.timeoutNanos(1))));
+                .runs(in -> popFromFirst(in, 2, true)));
     }
 
     private static void pop(CommandTable table, String name, String summary, boolean isLowest) {
@@ -117,8 +117,8 @@ final class SortedSetPops {
     }
 
     /// @param countAt where it says how many keys there are
-    /// @param timeoutNanos below 0 for who does not wait
-    private static void popFromFirst(Invocation in, int countAt, long timeoutNanos) {
+    /// @param waits its first argument is a timeout, which is read last, as Redis does
+    private static void popFromFirst(Invocation in, int countAt, boolean waits) {
         int keys = (int) in.whole(countAt, 1, Integer.MAX_VALUE, "ERR numkeys should be greater than 0");
         int whichAt = countAt + 1 + Math.min(keys, in.count());
         if (whichAt >= in.count() || (!in.is(whichAt, "min") && !in.is(whichAt, "max"))) {
@@ -132,6 +132,7 @@ final class SortedSetPops {
             }
             most = in.whole(i + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
         }
+        long timeoutNanos = waits ? in.timeoutNanos(1) : 0;
         for (int i = countAt + 1; i < whichAt; i++) {
             StoredKey key = in.looksAt(i) ? in.write(i) : null;
             SortedSetValue set = setFor(in, key);
@@ -146,7 +147,7 @@ final class SortedSetPops {
                 return;
             }
         }
-        if (timeoutNanos < 0) {
+        if (!waits) {
             in.reply().nilArray();
         } else {
             in.waitForKeys(countAt + 1, whichAt - 1, timeoutNanos, true);
