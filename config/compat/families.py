@@ -2,18 +2,24 @@
 
 To add a command, write its requests into the list of its family, right ones more often than wrong ones. A new family
 is a method of its own, and a name in USUAL. Where a reply has no order, or tells of time, `comparable` in `fuzz` has to
-know.
+know. A family returns one request, or `Several`.
 """
 import random
 
 import lua_text
 
 USUAL = ("string", "generic", "hash", "set", "list", "sortedset", "lexical", "stream", "sort", "dump", "script", "bits",
-         "hll", "geo", "acl", "admin")
+         "hll", "geo", "acl", "admin", "transaction", "blocking", "scan", "function", "expiry")
+
+TTL_STEP = 1000  # seconds: all times from now on are multiples of it
 
 
 def words(*all_of):
     return [w if isinstance(w, bytes) else str(w).encode() for w in all_of]
+
+
+class Several(list):
+    """Requests between which no others come."""
 
 
 class Commands:
@@ -23,7 +29,7 @@ class Commands:
         self.r = random.Random(seed)
         self.families = [getattr(self, f) for f in families]
         self.payloads = []
-        self.scripts = lua_text.Scripts(self.r, lambda: self.pick(self.string, self.generic, self.hash, self.list)())
+        self.scripts = lua_text.Scripts(self.r, self.called)
 
     def pick(self, *choices):
         return self.r.choice(choices)
@@ -283,8 +289,12 @@ class Commands:
             words("RESTORE", k, 1, payload, "ABSTTL", "REPLACE"), words("RESTORE", k, 0, damaged, "REPLACE"),
             words("RESTORE", k, self.index(), payload[:at], "REPLACE"), words("DEL", k))
 
+    def called(self):
+        """What a script calls. The order of hashes is open, so no script tells it."""
+        command = self.pick(self.string, self.generic, self.hash, self.list)()
+        return words("HLEN", command[1]) if command[0] in (b"HKEYS", b"HVALS", b"HGETALL", b"HRANDFIELD") else command
+
     def script(self):
-        """Scripts that call commands of other families. The order of hashes is open, so no script tells it."""
         return words("EVAL", self.scripts.draw(), self.pick(0, 0, 0, 1), self.key())
 
     def bit(self):
@@ -430,5 +440,105 @@ class Commands:
             words("CONFIG", "GET",
                   self.pick("tracking-table-max-keys", "latency-tracking-info-percentiles", "lazyfree-lazy-user-del")))
 
+    def transaction(self):
+        """Each one ends, so that what the other families draw is run at once."""
+        def some(most):
+            return [self.pick(self.string, self.generic, self.hash, self.set, self.list, self.sortedset, self.blocking,
+                              self.expiry)() for _ in range(self.r.randrange(most))]
+
+        watch = words("WATCH", *[self.key() for _ in range(self.r.randrange(1, 5))])
+        before = self.pick([], [watch], [watch, *some(4)], [watch, *some(4)], [watch, *some(3), words("UNWATCH")],
+                           [words(self.pick("EXEC", "DISCARD"))])
+        odd = self.pick(*[[]] * 12, [words("MULTI")], [watch], [words("none")], [words("GET")], [words("UNWATCH")])
+        return Several([*before, words("MULTI"), *some(4), *odd, *some(3), words(self.pick(*["EXEC"] * 9, "DISCARD"))])
+
+    def blocking(self):
+        """Nobody else writes, so a request finds its data at once or waits until its short time is over.
+
+        No time is huge: Redis 7.0 lets those overflow, and the node refuses them as later releases do."""
+        k, o = self.key(), self.key()
+        seconds = self.pick(*[0.002] * 9, -1, b"x")
+        millis = self.pick(*[1] * 9, -1, b"x")
+        side, end = self.pick("LEFT", "RIGHT", "right", "up"), self.pick("MIN", "MAX")
+        count = self.pick([], ["COUNT", self.count()])
+        return self.pick(
+            words("RPUSH", k, *self.elements()), words("ZADD", k, 1, self.element(), 2, self.element()),
+            words("BLPOP", k, o, seconds), words("BRPOP", k, seconds), words("BRPOPLPUSH", k, o, seconds),
+            words("BLMOVE", k, o, side, "LEFT", seconds), words("BLMPOP", seconds, 2, k, o, side, *count),
+            words("BZPOPMIN", k, o, seconds), words("BZPOPMAX", k, seconds),
+            words("BZMPOP", seconds, self.pick(2, 2, 0, 3), k, o, end, *count),
+            words("XREAD", "COUNT", 2, "BLOCK", millis, "STREAMS", b"stream", self.pick("$", self.id())),
+            words("XREADGROUP", "GROUP", "g2", "ann", "COUNT", 2, "BLOCK", millis, "STREAMS", b"stream", ">"),
+            words("WAIT", 0, millis))
+
+    def scan(self):
+        """The first step of an iteration: `fuzz` goes on to its end."""
+        options = [w for option in self.r.sample([
+            ["MATCH", self.pick("*", "k*", "e1*", "?[0-5]", "*1", "[^e]*", "\\k1", "")],
+            ["COUNT", self.pick(1, 2, 3, 10, 1000, 0, -1, b"x")],
+            self.pick(["TYPE", self.pick("string", "HASH", "zset", "stream", "none")], ["COUNT", 5], ["MATCH"])],
+            self.r.randrange(4)) for w in option]
+        cursor = self.pick(*[0] * 19, b"x")
+        name = self.pick("SCAN", "HSCAN", "SSCAN", "ZSCAN")
+        return words(name, *([] if name == "SCAN" else [self.key()]), cursor, *options)
+
+    def library(self):
+        """Its functions run the command that they are given. Some have a name that other libraries want, too."""
+        name = self.r.randrange(3)
+        flags = self.pick("", "", "'no-writes'", "'allow-oom', 'no-cluster'", "'none'")
+        head = self.pick(*["#!lua name=lib%d" % name] * 9, "#!lua", "#!none name=lib", "", "#!lua name=a-b")
+        return "\n".join([head, *self.r.sample([
+            f"redis.register_function{{function_name='call{name}', flags={{{flags}}},"
+            " callback=function(keys, args) return redis.call(unpack(args)) end}",
+            f"redis.register_function('try{name}', function(keys, args) return redis.pcall(unpack(args)) end)",
+            self.pick("redis.register_function('keys', function(keys) return keys end)", "local a = 1", "local b = 2",
+                      self.pick("redis.call('PING')", "x = 1", "local = ", "redis.register_function('f')"))],
+            self.pick(1, 2, 3, 3))])
+
+    def function(self):
+        name = self.pick("call%d" % self.r.randrange(3), "try%d" % self.r.randrange(3), "keys")
+        command = self.pick(self.string, self.generic, self.list)()
+        call = words(self.pick("FCALL", "FCALL", "FCALL_RO"), name, self.pick(*[1] * 9, -1, 99), self.key(), *command)
+        return self.pick(
+            call, call, call, call, call, words("FUNCTION", "LOAD", "REPLACE", self.library()),
+            words("FUNCTION", "LOAD", self.library()), words("FUNCTION", "STATS"),
+            words("FUNCTION", "LIST", *self.pick([], ["WITHCODE"], ["LIBRARYNAME", "lib[01]"], ["no"])),
+            words("FUNCTION", *self.pick(*[["DELETE", "lib%d" % self.r.randrange(9)]] * 5, ["FLUSH"], ["KILL"])))
+
+    spans = 0
+
+    def span(self):
+        """Seconds, far ahead or over. No two far ones are close, so GT and LT do not depend on the servers' clocks."""
+        self.spans += 1
+        far = self.r.randrange(1, 9) * 10**9 + self.spans * TTL_STEP
+        return far if self.r.random() < 0.9 else self.pick(0, -TTL_STEP, 2**63 // 1000)
+
+    def expiry(self):
+        """Times from now on have keys of their own: nobody asks those for their very instant."""
+        k, t, e = self.key(), b"t%d" % self.r.randrange(4), self.element()
+        condition = self.pick([], [], ["NX"], ["XX"], ["GT"], ["LT"], ["XX", "gt"], ["NX", "GT"], ["no"])
+        unit, time = self.ending()
+        span = self.span()
+        return self.pick(
+            words("SET", t, e, *self.pick([], ["KEEPTTL"], ["EX", span], ["PX", span * 1000])),
+            words("SETEX", t, span, e), words("PSETEX", t, span * 1000, e), words("EXPIRE", t, span, *condition),
+            words("PEXPIRE", t, span * 1000, *condition), words("TTL", t), words("PTTL", t),
+            words("GETEX", t, *self.pick([], ["PERSIST"], ["EX", span], ["PX", span * 1000], ["EX", span, "PERSIST"])),
+            words("EXPIREAT" if unit == "EXAT" else "PEXPIREAT", k, time, *condition), words("PEXPIRETIME", k),
+            words("GETEX", k, *self.pick(["PERSIST"], [unit, time], [unit])),
+            words("SWAPDB", self.pick(0, 3, 3), self.pick(3, 4, 4, 16, -1, b"x")))
+
+    def malformed(self):
+        """Bytes for a connection of their own: requests that change nothing, one of them damaged."""
+        number = self.pick(b"", b"-1", b"-2", b"0", b"1", b"3", b"x", b"+2", b"02", b" 2", b"2 ", b"1.5", b"2147483648",
+                           b"9" * 20, b"536870913")
+        whole = b"*2\r\n$4\r\nECHO\r\n$2\r\nhi\r\n"
+        damaged = self.pick(
+            b"*" + number + whole[2:], whole.replace(b"$2", b"$" + number), whole.replace(b"$4", b"$" + number),
+            whole.replace(b"$2", self.pick(b":2", b"+hi", b"*1", b"\xff", b"")), whole[:self.r.randrange(len(whole))],
+            b"ECHO " + bytes(self.r.choices(b"a \t\"'\\x41n", k=self.r.randrange(9))) + self.pick(b"\r\n", b"\n"))
+        return self.pick(b"", whole, b"\r\n") + damaged + self.pick(b"", whole, b"PING\r\n")
+
     def next(self):
-        return self.r.choice(self.families)()
+        drawn = self.r.choice(self.families)()
+        return drawn if isinstance(drawn, Several) else [drawn]
