@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /// A configuration that was written for Redis.
@@ -20,6 +22,10 @@ final class RedisConfIT {
     /// What the tests give, and not the program.
     private static final Set<String> GIVEN =
             Set.of("port", "dir", "save", "repl-diskless-sync-delay", "bind", "logfile");
+
+    /// What Redis does not have, beside the directives of a set.
+    private static final Set<String> OUR_OWN =
+            Set.of("admin-bind", "admin-port", "exit-when-stdin-closes", "transport");
 
     /// As Debian's package brings it.
     private static final Path STOCK = Path.of("/etc/redis/redis.conf");
@@ -41,15 +47,31 @@ final class RedisConfIT {
         }
     }
 
+    /// The resources are the lines of each release's `redis.conf` that are no comments.
+    @ParameterizedTest
+    @ValueSource(strings = {"3.2", "5.0", "6.0", "6.2", "7.0"})
+    void the_one_of_each_release_starts_a_node(String release) throws IOException {
+        Path conf = Path.of("src/test/resources/config/shipped", release + ".conf");
+
+        try (NodeProcess node =
+                        NodeProcess.serving(Wish.in(folder, "--pidfile", "").withConfigFile(conf.toAbsolutePath()));
+                Wire wire = node.wire()) {
+            assertThat(wire.say("SET", "key", "value")).isEqualTo("OK");
+            assertThat(node.log().lines().filter(line -> line.contains("no effect")))
+                    .allMatch(line -> line.contains("always-show-logo"));
+        }
+    }
+
     @Test
     void every_directive_has_the_default_that_redis_gives_it() throws IOException {
         try (Server redis = Program.REDIS.start(folder, "redis");
                 Server node = Program.NODE.start(folder, "node")) {
             Map<String, String> expected = directives(redis);
             Map<String, String> found = directives(node);
-            found.keySet().retainAll(expected.keySet());
-            expected.keySet().retainAll(found.keySet());
+            found.keySet().removeIf(name -> name.startsWith("replicaset-"));
 
+            assertThat(found).containsKeys(OUR_OWN.toArray(String[]::new));
+            found.keySet().removeAll(OUR_OWN);
             assertThat(found).hasSizeGreaterThan(100).containsExactlyEntriesOf(expected);
         }
     }

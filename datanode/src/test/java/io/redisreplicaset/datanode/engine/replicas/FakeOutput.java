@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 final class FakeOutput implements ReplicaOutput {
     private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
     boolean isFull;
+    boolean delaysSmallPackets;
 
     /// What it took since the last look.
     byte[] take() {
@@ -47,5 +48,7 @@ final class FakeOutput implements ReplicaOutput {
     }
 
     @Override
-    public void delaysSmallPackets(boolean wanted) {}
+    public void delaysSmallPackets(boolean wanted) {
+        delaysSmallPackets = wanted;
+    }
 }

@@ -339,4 +339,15 @@ final class ReplicaSnapshotsTest {
         assertThat(snapshots.isSending()).isFalse();
         assertThat(node.logged).anyMatch(line -> line.endsWith("1 replicas still up."));
     }
+
+    @Test
+    void repl_disable_tcp_nodelay_holds_for_the_replicas_that_come_after_it() {
+        FakeOutput before = (FakeOutput) replica(true).output();
+
+        node.settings.set(Directives.REPL_DISABLE_TCP_NODELAY, true);
+        FakeOutput after = (FakeOutput) replica(true).output();
+
+        assertThat(before.delaysSmallPackets).isFalse();
+        assertThat(after.delaysSmallPackets).isTrue();
+    }
 }
