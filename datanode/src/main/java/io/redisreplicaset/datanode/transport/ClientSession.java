@@ -202,7 +202,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         if (readSwitch.isOffFor(StopReason.LONG_SCRIPT)) {
-            // The rest of a transaction may still subscribe: the engine forgets the client behind that.
+            // The client's script is still running, perhaps in a transaction whose later commands subscribe. So the
+            // engine hears only afterwards that the client is gone: otherwise those subscriptions would stay.
             isGone = true;
             close();
             return;

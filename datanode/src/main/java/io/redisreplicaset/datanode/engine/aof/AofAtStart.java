@@ -176,7 +176,8 @@ public final class AofAtStart implements EnginePart {
         file.ports.worker().await(file.writer.folder()::resume);
         file.writer.resume();
         file.rewrites.noteSize();
-        // A word that this process will not keep is taken back before anything is acked.
+        // The last seal says that the file holds every acked write. If this process will ack writes before they are
+        // fsynced, the file needs a seal without that promise first: after a crash the old one would be believed.
         if (saysSo && !file.writer.history().vouches() && !file.writer.flush()) {
             throw new IOException("it can't be told that it will not hold all that is acked: "
                     + core.journal().trouble());
