@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.config;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// One thing that can be configured.
@@ -17,6 +18,9 @@ public final class Directive<T> {
         PROTECTED
     }
 
+    private static final AtomicInteger MADE = new AtomicInteger();
+
+    private final int number = MADE.getAndIncrement();
     private final String name;
     private final @Nullable String alias;
     private final ValueType<T> type;
@@ -40,6 +44,11 @@ public final class Directive<T> {
         this.change = change;
         this.isSecret = isSecret;
         this.hasEffect = hasEffect;
+    }
+
+    /// No other directive has it, and they count from 0: the place of its value in [Settings].
+    int number() {
+        return number;
     }
 
     public String name() {

@@ -1,13 +1,14 @@
 package io.redisreplicaset.datanode.config;
 
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// The values in force. Owned by the thread that owns the data; a hot path keeps its own copy of what it needs.
+/// The values in force. Owned by the thread that owns the data.
 public final class Settings {
-    private final Map<Directive<?>, Object> values = new HashMap<>();
+    /// By [Directive#number], null for a default. Each command asks for several, so this is no map.
+    private @Nullable Object[] values = new Object[0];
 
     /// A setting that was checked and can be put in force without failing.
     public static final class Change {
@@ -31,13 +32,24 @@ public final class Settings {
 
     @SuppressWarnings("unchecked")
     public <T> T get(Directive<T> directive) {
-        Object value = values.get(directive);
+        Object value = given(directive);
         return value == null ? directive.defaultValue() : (T) value;
+    }
+
+    private @Nullable Object given(Directive<?> directive) {
+        return directive.number() < values.length ? values[directive.number()] : null;
+    }
+
+    private void give(Directive<?> directive, Object value) {
+        if (directive.number() >= values.length) {
+            values = Arrays.copyOf(values, directive.number() + 1);
+        }
+        values[directive.number()] = value;
     }
 
     public Settings copy() {
         Settings copy = new Settings();
-        copy.values.putAll(values);
+        copy.values = values.clone();
         return copy;
     }
 
@@ -50,7 +62,7 @@ public final class Settings {
     }
 
     public <T> void set(Directive<T> directive, T value) {
-        values.put(directive, Objects.requireNonNull(value));
+        give(directive, Objects.requireNonNull(value));
     }
 
     /// Checks words for a directive, changing nothing.
@@ -64,8 +76,8 @@ public final class Settings {
     ///
     /// @return what takes it back
     public Change apply(Change change) {
-        Object before = values.get(change.directive);
-        values.put(change.directive, change.value);
+        Object before = given(change.directive);
+        give(change.directive, change.value);
         return new Change(change.directive, before == null ? defaultOf(change.directive) : before);
     }
 
