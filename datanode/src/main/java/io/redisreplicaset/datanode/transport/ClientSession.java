@@ -47,7 +47,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     ClientSession(Engine engine, OwnerLoop owner) {
         this.engine = engine;
         this.owner = owner;
-        this.pending = new PendingInput(engine.clients().requestRoom(), parser, this::hasRoomFor);
+        this.pending = new PendingInput(engine.clients().requestRoom(), owner.spareInput(), parser, this::hasRoomFor);
         this.outputGuard = new OutputGuard(engine);
     }
 
@@ -214,7 +214,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             engine.disconnected(itsClient);
         }
         isClosing = true;
-        pending.drop(pending.length());
+        pending.clear();
     }
 
     @Override

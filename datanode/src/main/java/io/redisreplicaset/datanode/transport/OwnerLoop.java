@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The event loop whose thread owns the data.
 ///
 /// ```
-///   run: [ requests of all ready connections ] -> end of turn -> flush who was written to -> sleep until something is
-/// ready
+///   run: [ requests of all ready connections ] -> end of turn -> flush who was written to -> sleep
 /// ```
 public final class OwnerLoop {
     /// What one read may take in: enough for a deep pipeline, small enough to stay in the cache.
@@ -26,6 +25,7 @@ public final class OwnerLoop {
     private final TransportKind kind;
     private final OwnerInbox inbox;
     private final byte[] scratch = new byte[READ_BYTES];
+    private final SpareInput spareInput = new SpareInput();
     private final List<Unflushed> unflushed = new ArrayList<>();
     private @Nullable Throwable failure;
     private volatile boolean isStopping;
@@ -73,6 +73,10 @@ public final class OwnerLoop {
     /// Where a read puts its bytes for as long as they are parsed; shared, since one thread parses.
     byte[] scratch() {
         return scratch;
+    }
+
+    SpareInput spareInput() {
+        return spareInput;
     }
 
     /// A connection that was written to.

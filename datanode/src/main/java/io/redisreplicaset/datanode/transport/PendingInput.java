@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.transport;
 import io.netty.buffer.ByteBuf;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.resp.RequestParser;
-import java.util.Arrays;
 
 /// What a client has sent and the node has not run yet: a request whose end is missing, or those behind one that waits.
 /// All of it counts in the [RequestRoom].
@@ -22,14 +21,16 @@ final class PendingInput {
     }
 
     private final RequestRoom room;
+    private final SpareInput spare;
     private final RequestParser parser;
     private final Sender sender;
     private byte[] pending = new byte[0];
     private int pendingLength;
     private long argumentsBytes;
 
-    PendingInput(RequestRoom room, RequestParser parser, Sender sender) {
+    PendingInput(RequestRoom room, SpareInput spare, RequestParser parser, Sender sender) {
         this.room = room;
+        this.spare = spare;
         this.parser = parser;
         this.sender = sender;
     }
@@ -42,17 +43,24 @@ final class PendingInput {
         return pendingLength;
     }
 
-    /// Forgets the first bytes.
+    /// Forgets the first bytes, whose requests have run.
     void drop(int count) {
         if (count > 0) {
             pendingLength -= count;
             System.arraycopy(pending, count, pending, 0, pendingLength);
         }
         if (pendingLength == 0) {
-            replacePending(new byte[0]);
-            parser.reset();
-            countArguments();
+            spare.give(pending);
+            clear();
         }
+    }
+
+    /// Forgets everything. A request that is running may still look at it.
+    void clear() {
+        pendingLength = 0;
+        replacePending(new byte[0]);
+        parser.reset();
+        countArguments();
     }
 
     /// Keeps the rest of a read, while nothing else is pending.
@@ -63,7 +71,7 @@ final class PendingInput {
         }
         int size = sizeFor(length);
         if (sender.hasRoomFor(size, true)) {
-            byte[] next = new byte[size];
+            byte[] next = spare.take(size);
             System.arraycopy(source, from, next, 0, length);
             replacePending(next);
             pendingLength = length;
@@ -77,7 +85,9 @@ final class PendingInput {
             if (!sender.hasRoomFor(size, false)) {
                 return;
             }
-            replacePending(Arrays.copyOf(pending, size));
+            byte[] next = spare.take(size);
+            System.arraycopy(pending, 0, next, 0, pendingLength);
+            replacePending(next);
         }
         bytes.readBytes(pending, pendingLength, count);
         pendingLength = needed;

@@ -12,7 +12,7 @@
 /// | `IoThreads`, `Handover`, `OwnerInbox` | `io-threads`; a connection on one of them; their way to the owner |
 /// | [Listeners], `ProtectedMode` | the sockets that clients connect to; who may, where there is no password |
 /// | `ClientSession`, `OutputGuard` | one client's connection; what a client that does not read may cost |
-/// | `PendingInput` | what a client has sent that has not run yet |
+/// | `PendingInput`, `SpareInput` | what a client has sent that has not run yet; an array for that, used again |
 /// | `ReadSwitch` | whether a connection is read: as long as nobody has a reason against it |
 /// | `SharedReadBuffer` | one buffer for all that is read |
 /// | [MasterPort], `Passage` | the port that means "the master"; one client on it |
