@@ -20,7 +20,7 @@ final class MappedReservation implements Reservation {
             1,
             10,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(PagesAhead.STRETCHES),
+            new ArrayBlockingQueue<>(PagesAhead.SPANS),
             Thread.ofPlatform().daemon().name("page-maker").factory(),
             new ThreadPoolExecutor.DiscardOldestPolicy());
 

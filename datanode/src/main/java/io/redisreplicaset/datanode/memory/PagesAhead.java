@@ -9,11 +9,11 @@ import java.util.BitSet;
 ///     | taken | taken, free | made ahead | made ahead | made ahead | free …        stretches of 2 MiB
 /// ```
 final class PagesAhead {
-    /// How far ahead pages are made.
-    static final int STRETCHES = 3;
-
     /// Spans of a stretch, which is one huge page.
     private static final int STRETCH = (2 << 20) / Spans.SIZE;
+
+    /// How far ahead pages are made.
+    static final int SPANS = 3 * STRETCH;
 
     /// Less data stay small: nothing is made ahead of them.
     private static final int FIRST_SPAN = (64 << 20) / Spans.SIZE;
@@ -39,12 +39,12 @@ final class PagesAhead {
         }
         from = span + 1;
         to = Math.max(to, from);
-        int next = Math.ceilDiv(to, STRETCH) * STRETCH;
-        if (span >= FIRST_SPAN
-                && next - span <= STRETCHES * STRETCH
-                && free.get(next, next + STRETCH).cardinality() == STRETCH) {
-            addresses.makeAhead((long) next << Spans.SHIFT, (long) STRETCH << Spans.SHIFT);
-            to = next + STRETCH;
+        int next = free.nextSetBit(to);
+        if (span >= FIRST_SPAN && next >= 0 && next - span <= SPANS) {
+            // Less than a stretch where it is a hole: the images of a snapshot go where those of the last one lay.
+            int stretchEnd = (next / STRETCH + 1) * STRETCH;
+            to = next + free.get(next, stretchEnd).nextClearBit(0);
+            addresses.makeAhead((long) next << Spans.SHIFT, (long) (to - next) << Spans.SHIFT);
         }
     }
 

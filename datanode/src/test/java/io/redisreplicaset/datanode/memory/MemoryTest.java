@@ -421,6 +421,28 @@ final class MemoryTest {
     }
 
     @Test
+    void pages_are_made_ahead_in_the_holes_between_data_too() {
+        StrictSystem system = new StrictSystem(1L << 30);
+        reserve(new Addresses(1L << 29, _ -> system));
+        int[] pieces = new int[(100 << 20) / (SPAN / 2)];
+        Arrays.setAll(pieces, _ -> memory.allocate(SPAN / 2));
+        for (int piece : pieces) {
+            if (memory.at(piece) > 70 << 20 && memory.at(piece) / SPAN % 4 != 0) {
+                memory.free(piece);
+            }
+        }
+        memory.allocator().giveEmpty();
+        tidy();
+
+        int last = 0;
+        for (int i = 0; i < 4 * Spans.SPARE; i++) {
+            last = memory.allocate(SPAN / 2);
+        }
+
+        assertThat(system.madeAhead.get((int) (memory.at(last) / SPAN))).isTrue();
+    }
+
+    @Test
     void a_large_piece_takes_the_pages_that_another_has_left() {
         int higher = memory.allocate(200 * SPAN);
         int lower = memory.allocate(2 * SPAN);
