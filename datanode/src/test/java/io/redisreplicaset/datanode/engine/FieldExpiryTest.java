@@ -245,4 +245,20 @@ final class FieldExpiryTest {
 
         assertThat(client.send("SORT l GET h_*->f")).isEqualTo("[nil]");
     }
+
+    @Test
+    void a_restored_field_that_is_over_is_deleted_after_the_restore_in_the_history() {
+        client.send("DEBUG SET-ACTIVE-EXPIRE 0");
+        client.send("EVAL", "redis.call('SET', 'payload', redis.call('DUMP', 'h'))", "0");
+        node.pass(0);
+        node.pass(101);
+        node.history();
+
+        client.send("EVAL", "redis.call('RESTORE', 'copy', 0, redis.call('GET', 'payload'))", "0");
+        node.turn();
+        client.send("HINCRBY copy a 5");
+
+        assertThat(node.history().stream().map(line -> line.split(" ", 2)[0]))
+                .containsExactly("RESTORE", "MULTI", "HDEL", "HINCRBY", "EXEC");
+    }
 }

@@ -114,7 +114,8 @@ final class DumpCommands {
         if (before != null) {
             in.event(KeyspaceEvents.NEW_KEY, "new", 1); // the old key is gone
         }
-        StoredKey stored = in.peek(1);
+        // No lookup: it would delete the fields that are over, and the history would have that before the RESTORE.
+        StoredKey stored = in.database().find(in.bytes(1));
         if (stored != null) {
             in.database().wasUsed(stored, options.idleSeconds, (int) options.frequency);
         }
