@@ -20,25 +20,28 @@ final class Admission {
     private final Journal journal;
     private final MemoryUse memoryUse;
     private final LoadProgress load;
-    private final BooleanSupplier hasMemory;
+    private final BooleanSupplier makeRoom;
+    private boolean hadMemory = true;
 
-    /// @param hasMemory makes room if it must, and tells whether anything may be added to the data
-    Admission(Circumstances circumstances, EngineCore core, BooleanSupplier hasMemory) {
+    /// @param makeRoom makes room if it must, and tells whether anything may be added to the data
+    Admission(Circumstances circumstances, EngineCore core, BooleanSupplier makeRoom) {
         this.now = circumstances;
         this.access = core.access();
         this.journal = core.journal();
         this.memoryUse = core.memoryUse();
         this.load = core.loadProgress();
-        this.hasMemory = hasMemory;
+        this.makeRoom = makeRoom;
     }
 
+    /// @param isMeanwhile another request is half done. Eviction would take its keys, and cut its changes in two
     /// @throws ErrorReply the command may not run
-    void admit(Client client, EffectiveFlags flags, Request request) {
+    void admit(Client client, EffectiveFlags flags, Request request, boolean isMeanwhile) {
         CommandSpec spec = flags.spec();
         if (client.isUpstream()) {
             requirePartOfHistory(flags);
             // A replica may be set to evict, but what its upstream sends runs with or without room.
-            boolean _ = now.isReplica() && hasMemory.getAsBoolean();
+            boolean _ = !isMeanwhile && now.isReplica() && makeRoom.getAsBoolean();
+            hadMemory = true;
             return;
         }
         if (!client.isAuthenticated() && !spec.has(CommandFlag.NO_AUTH) && access.needsLogin()) {
@@ -49,8 +52,11 @@ final class Admission {
             throw new ErrorReply("NOPERM this user has no permissions to run the '" + spec.name() + "' command");
         }
         access.require(client, spec, request);
+        if (!isMeanwhile) {
+            hadMemory = makeRoom.getAsBoolean();
+        }
         // What is queued in a transaction takes memory, whatever it does.
-        if (!hasMemory.getAsBoolean() && (flags.isQueued() || flags.has(CommandFlag.DENYOOM))) {
+        if (!hadMemory && (flags.isQueued() || flags.has(CommandFlag.DENYOOM))) {
             throw ErrorReply.outOfMemory();
         }
         boolean writes = flags.has(CommandFlag.WRITE);
@@ -155,9 +161,9 @@ final class Admission {
         return now.hidesStaleData();
     }
 
-    /// Makes room if it must, and tells whether anything may be added to the data.
-    boolean hasMemory() {
-        return hasMemory.getAsBoolean();
+    /// Whether anything could be added to the data when the running request was admitted.
+    boolean hadMemory() {
+        return hadMemory;
     }
 
     /// What an upstream sends is run without any of the checks, so it may be nothing but changes and what frames

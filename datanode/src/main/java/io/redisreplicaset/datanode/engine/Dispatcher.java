@@ -149,7 +149,7 @@ final class Dispatcher {
             }
             spec = spec.as(node, request);
             EffectiveFlags flags = spec.within(client.transaction());
-            admission.admit(client, flags, request);
+            admission.admit(client, flags, request, isMeanwhile);
             if (!isMeanwhile) {
                 node.invalidations().begins(client);
                 replyMark = spoken.length();

@@ -52,7 +52,8 @@ final class Eviction {
                 && !pause.isPaused(core.clock().unixMillis());
     }
 
-    /// Sees to it that the data is within its limit, as far as that can be done in a short time.
+    /// Sees to it that the data is within its limit, as far as that can be done in a short time. Only between two
+    /// requests: it appends to the history whatever has been gathered.
     ///
     /// @return false where nothing may be added: there is too much, and no key that may go
     boolean makeRoom() {

@@ -51,7 +51,7 @@ final class ScriptRun implements ScriptHost {
         this.callersCommand = in.spec();
         this.changesNothing = changesNothing;
         this.takesMemory = takesMemory || caller.isUpstream();
-        this.beganWithMemory = this.takesMemory || admission.hasMemory();
+        this.beganWithMemory = this.takesMemory || admission.hadMemory();
         this.client = new Client(0, new SilentConnection("lua"), in.nowMillis());
         client.kind(caller.kind());
         client.loggedIn(caller.user());

@@ -134,7 +134,7 @@ final class Scripts implements ScriptControl, InfoSource {
     /// the request was admitted, the function may be another one.
     private void requireAllowed(ScriptCode code, boolean isReader) {
         boolean mayWrite = code.isDeclared() && !code.has(ScriptFlag.NO_WRITES);
-        if (mayWrite && !code.has(ScriptFlag.ALLOW_OOM) && !admission.hasMemory()) {
+        if (mayWrite && !code.has(ScriptFlag.ALLOW_OOM) && !admission.hadMemory()) {
             throw ErrorReply.outOfMemory();
         }
         if (mayWrite) {

@@ -267,4 +267,23 @@ final class EvictionTest {
         assertThatThrownBy(() -> new EngineUnderTest("replicaset-id some", "replica-ignore-maxmemory no"))
                 .hasMessageContaining("must be yes in a set");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"noeviction", "volatile-lru"})
+    void a_transaction_that_passes_the_limit_before_its_script_stays_one(String policy) {
+        limit(policy, 100_000);
+        client.send("MULTI");
+        client.send("SET k v PXAT 1800000000000");
+        client.send("SETRANGE big 1000000 x");
+        client.send("EVAL", "return 1", "0");
+        client.send("GET k");
+
+        client.send("EXEC");
+        node.turn();
+
+        assertThat(client.received()).contains("v");
+        assertThat(node.history())
+                .startsWith("SELECT 0", "MULTI", "SET k v PXAT 1800000000000", "SETRANGE big 1000000 x", "EXEC");
+        assertThat(client.client().lastWriteOffset()).isPositive();
+    }
 }
