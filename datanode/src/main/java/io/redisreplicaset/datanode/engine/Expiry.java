@@ -103,15 +103,7 @@ final class Expiry implements KeyLookup, InfoSource {
 
     @Override
     public @Nullable StoredKey write(Invocation in, byte[] key, int offset, int length) {
-        StoredKey found = in.database().find(key, offset, length);
-        boolean isOver =
-                found != null && found.isExpired(in.nowMillis()) && !in.client().isUpstream();
-        if (found != null && isOver && leavesData.getAsBoolean()) {
-            // What a writable replica's client writes begins anew, and does not inherit the end of what was there.
-            delete(in.database(), found);
-            return null;
-        }
-        return living(in, found, FIELDS_A_LOOKUP);
+        return living(in, in.database().find(key, offset, length), FIELDS_A_LOOKUP);
     }
 
     /// A client of a writable replica has changed data: no master will delete these keys when their time is over.
@@ -137,13 +129,11 @@ final class Expiry implements KeyLookup, InfoSource {
         return found.hasFieldTimes() && !hasLivingFields(in, found, mostFields) ? null : found;
     }
 
-    /// Writes may close while a script goes on: its commands would find on the replicas what was only hidden here.
+    /// A write always deletes what is over, also on a writable replica, and where writes have closed in the middle of
+    /// a script: replicas and the replay of the append-only file hide nothing, and would find what was only hidden.
     /// A read leaves a key to the sweep where its request has gathered enough.
     private boolean deletesFor(Invocation in) {
-        if (in.spec().has(CommandFlag.WRITE)) {
-            return !leavesData.getAsBoolean() || propagation.isOpen();
-        }
-        return !leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0;
+        return in.spec().has(CommandFlag.WRITE) || (!leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0);
     }
 
     /// A hash whose fields are all over is none.

@@ -96,4 +96,15 @@ final class OwnKeysTest {
         node.pass(501);
         assertThat(node.stored(0)).isZero();
     }
+
+    /// The append-only file has the command as it came, and its replay hides no key.
+    @Test
+    void a_key_that_is_over_is_deleted_by_a_write_that_only_reads_it() {
+        node.fromUpstream("SET", "theirs", "v", "PX", "100");
+        node.clock.advanceMillis(101);
+
+        assertThat(client.send("SUNIONSTORE all theirs")).isEqualTo(":0");
+
+        assertThat(node.stored(0)).isZero();
+    }
 }
