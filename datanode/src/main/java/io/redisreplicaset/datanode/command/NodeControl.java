@@ -47,6 +47,9 @@ public interface NodeControl {
     /// @return whether there was one
     boolean abortShutdown();
 
+    /// Unix time at this very moment, whereas that of a command stands still through a script or transaction.
+    long unixMicros();
+
     /// Ends the process at once, as a crash would: DEBUG SEGFAULT.
     void crash();
 

@@ -5,6 +5,11 @@ public interface Clock {
     /// Unix time in milliseconds: for expiry and for what users read. May jump.
     long unixMillis();
 
+    /// The same in microseconds, for TIME.
+    default long unixMicros() {
+        return unixMillis() * 1000;
+    }
+
     /// The monotonic clock: for everything that waits or measures. Also runs while the process is stopped.
     long nanos();
 

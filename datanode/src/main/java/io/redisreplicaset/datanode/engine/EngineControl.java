@@ -62,6 +62,11 @@ final class EngineControl implements NodeControl {
     }
 
     @Override
+    public long unixMicros() {
+        return core.clock().unixMicros();
+    }
+
+    @Override
     public void resumeClients() {
         pause.end();
     }

@@ -5,6 +5,8 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The machine's clocks; the monotonic one counts from the start of the process.
@@ -27,6 +29,11 @@ final class SystemClock implements Clock {
     @Override
     public long unixMillis() {
         return System.currentTimeMillis();
+    }
+
+    @Override
+    public long unixMicros() {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }
 
     @Override

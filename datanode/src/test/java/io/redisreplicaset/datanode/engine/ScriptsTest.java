@@ -375,4 +375,26 @@ final class ScriptsTest {
 
         assertThat(answer + client.received()).contains("-OOM one script or transaction changes more than");
     }
+
+    @Test
+    void nothing_is_evicted_for_those_who_are_served_in_the_middle_of_a_script() {
+        client.send("CONFIG SET maxmemory-policy volatile-lru");
+        client.send("CONFIG SET maxmemory " + (node.core.memoryUse().usedBytes() + 100_000));
+        meanwhile("PING");
+
+        String answer = eval("redis.call('SET','k','v','EX',100) redis.call('SETRANGE','big',1000000,'x')"
+                + " for i=1,1000000 do end return redis.call('EXISTS','k')");
+
+        assertThat(meanwhile).containsExactly(BUSY);
+        assertThat(answer).isEqualTo(":1");
+    }
+
+    @Test
+    void time_goes_on_in_a_script() {
+        node.clock.nanosALook(1_000_000);
+        node.engine.servesMeanwhile(() -> node.clock.advanceMillis(1000));
+
+        assertThat(eval("local t=redis.call('TIME')[1] for i=1,1000000 do end return redis.call('TIME')[1] ~= t"))
+                .isEqualTo(":1");
+    }
 }

@@ -142,10 +142,10 @@ public final class AdminCommands {
     }
 
     private static void time(Invocation in) {
-        long millis = in.nowMillis();
+        long micros = in.node().control().unixMicros();
         in.reply().array(2);
-        in.reply().bulk(millis / 1000);
-        in.reply().bulk(millis % 1000 * 1000);
+        in.reply().bulk(micros / 1_000_000);
+        in.reply().bulk(micros % 1_000_000);
     }
 
     private static void bgSave(Invocation in) {
