@@ -138,7 +138,7 @@ public final class Database {
                 fetched[roots++] = root;
             }
         }
-        memory.touch(fetched, 0, roots);
+        memory.touchWhole(fetched, 0, roots);
         if (streams > 0) {
             StreamValue.fetchEnds(memory, fetchedStreams, streams);
         }

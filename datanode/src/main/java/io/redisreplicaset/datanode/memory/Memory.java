@@ -25,6 +25,11 @@ public class Memory implements DataReader, AutoCloseable {
 
     public static final int ROOTS_LENGTH = Spans.SIZE / 2;
 
+    static final int CACHE_LINE_BYTES = 64;
+
+    /// Who reads further than this in a row is noticed by the processor, which then fetches ahead by itself.
+    private static final int MOST_TOUCHED_BYTES = 4 * CACHE_LINE_BYTES;
+
     private static final ValueLayout.OfShort SHORT =
             ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
@@ -133,6 +138,20 @@ public class Memory implements DataReader, AutoCloseable {
         long sum = 0;
         for (int i = from; i < to; i++) {
             sum += data.get(BYTE, at(references[i]));
+        }
+        touched = sum;
+    }
+
+    /// [#touch] for pieces that will be read to their end, or as far as a small one reaches.
+    public final void touchWhole(int[] references, int from, int to) {
+        touch(references, from, to);
+        long sum = 0;
+        for (int i = from; i < to; i++) {
+            long at = at(references[i]);
+            long end = at + Math.min(allocator.sizeOf(references[i]), MOST_TOUCHED_BYTES);
+            for (long line = (at | (CACHE_LINE_BYTES - 1)) + 1; line < end; line += CACHE_LINE_BYTES) {
+                sum += data.get(BYTE, line);
+            }
         }
         touched = sum;
     }

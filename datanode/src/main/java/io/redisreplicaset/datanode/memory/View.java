@@ -14,7 +14,6 @@ public final class View implements DataReader {
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle ENTRY = ValueLayout.JAVA_LONG.varHandle();
-    private static final int CACHE_LINE_BYTES = 64;
 
     private final MemorySegment data;
     private final MemorySegment directory;
@@ -148,7 +147,7 @@ public final class View implements DataReader {
             // A walk reads pieces whole, so their next cache line is fetched too. The next span may not be open.
             long at = at(references[i]);
             sum += data.get(ValueLayout.JAVA_BYTE, at)
-                    + data.get(ValueLayout.JAVA_BYTE, Math.min(at + CACHE_LINE_BYTES, at | (Spans.SIZE - 1)));
+                    + data.get(ValueLayout.JAVA_BYTE, Math.min(at + Memory.CACHE_LINE_BYTES, at | (Spans.SIZE - 1)));
             sum += directory.get(ValueLayout.JAVA_BYTE, at >>> Images.SHIFT << 3);
         }
         touched = sum;

@@ -132,7 +132,7 @@ public final class Table {
                 found += records[found] == 0 ? 0 : 1;
             }
         }
-        memory.touch(records, 0, found);
+        memory.touchWhole(records, 0, found);
         return found;
     }
 
