@@ -33,6 +33,7 @@ final class ArchitectureTest {
             row("value", "memory", "structure", "text"),
             row("keyspace", "memory", "structure", "text", "value"),
             row("login"),
+            row("tls", "config", "failure"),
             row("acl", "resp", "text"),
             row("replication", "login", "resp"),
             row("membership", "replication"),
@@ -83,7 +84,8 @@ final class ArchitectureTest {
                     "persistence",
                     "resp",
                     "sentinel",
-                    "text"),
+                    "text",
+                    "tls"),
             row(
                     "server",
                     "acl",
@@ -100,7 +102,8 @@ final class ArchitectureTest {
                     "persistence",
                     "resp",
                     "sentinel",
-                    "text")));
+                    "text",
+                    "tls")));
 
     /// The same for the packages inside of `engine`, whose order its `package-info.java` draws.
     private static final Map<String, Set<String>> ENGINE_MAY_IMPORT = new TreeMap<>(Map.ofEntries(

@@ -152,6 +152,39 @@ public final class Directives {
     public static final Directive<String> ENABLE_PROTECTED_CONFIGS =
             choice("enable-protected-configs", "no", Change.START, "yes", "no", "local");
 
+    // TLS
+    public static final Directive<Long> TLS_PORT = whole("tls-port", 0, 0, 65535, Change.LIVE);
+    public static final Directive<Boolean> TLS_REPLICATION = yesNo("tls-replication", false, Change.LIVE);
+
+    /// There is no cluster here, but in Redis this also decides for MIGRATE.
+    public static final Directive<Boolean> TLS_CLUSTER = yesNo("tls-cluster", false, Change.LIVE);
+
+    public static final Directive<String> TLS_AUTH_CLIENTS =
+            choice("tls-auth-clients", "yes", Change.LIVE, "yes", "no", "optional");
+    public static final Directive<String> TLS_CERT_FILE = text("tls-cert-file", "", Change.LIVE);
+    public static final Directive<String> TLS_KEY_FILE = text("tls-key-file", "", Change.LIVE);
+    public static final Directive<String> TLS_KEY_FILE_PASS = secret("tls-key-file-pass", Change.LIVE);
+    public static final Directive<String> TLS_CLIENT_CERT_FILE = text("tls-client-cert-file", "", Change.LIVE);
+    public static final Directive<String> TLS_CLIENT_KEY_FILE = text("tls-client-key-file", "", Change.LIVE);
+    public static final Directive<String> TLS_CLIENT_KEY_FILE_PASS = secret("tls-client-key-file-pass", Change.LIVE);
+    public static final Directive<String> TLS_CA_CERT_FILE = text("tls-ca-cert-file", "", Change.LIVE);
+    public static final Directive<String> TLS_CA_CERT_DIR = text("tls-ca-cert-dir", "", Change.LIVE);
+    public static final Directive<String> TLS_PROTOCOLS = text("tls-protocols", "", Change.LIVE);
+    public static final Directive<String> TLS_CIPHERS = text("tls-ciphers", "", Change.LIVE);
+    public static final Directive<String> TLS_CIPHERSUITES = text("tls-ciphersuites", "", Change.LIVE);
+    public static final Directive<Boolean> TLS_PREFER_SERVER_CIPHERS =
+            yesNo("tls-prefer-server-ciphers", false, Change.LIVE);
+    public static final Directive<Boolean> TLS_SESSION_CACHING = yesNo("tls-session-caching", true, Change.LIVE);
+    public static final Directive<Long> TLS_SESSION_CACHE_SIZE =
+            whole("tls-session-cache-size", 20480, 0, INT_MAX, Change.LIVE);
+    public static final Directive<Long> TLS_SESSION_CACHE_SECONDS =
+            whole("tls-session-cache-timeout", 300, 0, INT_MAX, Change.LIVE);
+
+    /// Those above, but for the port.
+    public static final List<Directive<?>> OF_TLS = BY_NAME.values().stream()
+            .filter(directive -> directive.name().startsWith("tls-") && !directive.equals(TLS_PORT))
+            .toList();
+
     // Memory
     /// 0 stands for what the process can afford.
     public static final Directive<Long> MAX_MEMORY = memory("maxmemory", 0, 0, Long.MAX_VALUE, Change.LIVE);
@@ -254,6 +287,10 @@ public final class Directives {
     /// For clients that ask a Sentinel who is master; 0 for none.
     public static final Directive<Long> REPLICASET_SENTINEL_PORT =
             whole("replicaset-sentinel-port", 0, 0, 65535, Change.START);
+    /// See [SetTls].
+    public static final Directive<String> REPLICASET_TLS =
+            choice("replicaset-tls", "no", Change.START, "no", "allowed", "preferred", "required");
+
     public static final Directive<Long> ADMIN_PORT = whole("admin-port", 0, 0, 65535, Change.START);
     public static final Directive<String> ADMIN_BIND = text("admin-bind", "*", Change.START);
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Directives that are read so that a `redis.conf` written for Redis 7.0 loads, and that change nothing in this
-/// release: what they tune is not there (a cluster, TLS), or it is done in any case.
+/// release: what they tune is not there (a cluster), or it is done in any case.
 ///
 /// Where another value than the default would be a promise that is not kept, as `cluster-enabled yes`, it is refused.
 final class InertDirectives {
@@ -96,29 +96,8 @@ final class InertDirectives {
     }
 
     private void encryption() {
-        whole("tls-port", 0, 0, 0);
-        choice("tls-cluster", "no", "no");
-        choice("tls-replication", "no", "no");
-        choice("tls-auth-clients", "yes", "yes", "no", "optional");
-        yesNo("tls-prefer-server-ciphers", false);
-        yesNo("tls-session-caching", true);
-        whole("tls-session-cache-size", 20480, 0, INT_MAX);
-        whole("tls-session-cache-timeout", 300, 0, INT_MAX);
-        for (String name : List.of(
-                "cert-file",
-                "key-file",
-                "key-file-pass",
-                "client-cert-file",
-                "client-key-file",
-                "client-key-file-pass",
-                "dh-params-file",
-                "ca-cert-file",
-                "ca-cert-dir",
-                "protocols",
-                "ciphers",
-                "ciphersuites")) {
-            text("tls-" + name, "");
-        }
+        // The JDK has its own groups for Diffie-Hellman.
+        text("tls-dh-params-file", "");
     }
 
     private void encodings() {

@@ -49,6 +49,17 @@ public final class Settings {
         return get(directive);
     }
 
+    /// The port at which servers and Sentinels that are configured like this one reach it.
+    public int portForPeers() {
+        long tlsPort = whole(Directives.TLS_PORT);
+        return (int) (isOn(Directives.TLS_REPLICATION) && tlsPort != 0 ? tlsPort : whole(Directives.PORT));
+    }
+
+    /// The port that the node names as its own: the plain one, if it has one.
+    public long shownPort() {
+        return whole(Directives.PORT) != 0 ? whole(Directives.PORT) : whole(Directives.TLS_PORT);
+    }
+
     public <T> void set(Directive<T> directive, T value) {
         values.put(directive, Objects.requireNonNull(value));
     }

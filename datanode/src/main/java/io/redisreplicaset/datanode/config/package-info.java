@@ -19,7 +19,7 @@
 /// | [SavePoint], [OutputLimits] | `save`; `client-output-buffer-limit` |
 /// | `EventClasses`, [Percentiles] | `notify-keyspace-events`; `latency-tracking-info-percentiles` |
 /// | [OomScores], [SignalOptions] | `oom-score-adj-values`; `shutdown-on-sigterm` and `shutdown-on-sigint` |
-/// | [UpstreamAddress] | `replicaof` |
+/// | [UpstreamAddress], [SetTls] | `replicaof`; `replicaset-tls` |
 /// | [Profile] | what the coordinator of a set changes on running nodes |
 @NullMarked
 package io.redisreplicaset.datanode.config;

@@ -40,6 +40,7 @@ public final class ConfigChanges implements ConfigControl {
     private final EngineCore core;
     private final Optional<ConfigFile> file;
     private final Map<Directive<?>, Reaction> reactions = new HashMap<>();
+    private final Set<Directive<?>> reactToOldValue = new HashSet<>();
 
     /// Puts the settings that concern the engine's core in force.
     ///
@@ -93,6 +94,12 @@ public final class ConfigChanges implements ConfigControl {
         if (reactions.putIfAbsent(directive, reaction) != null) {
             throw new IllegalStateException("something is done already when " + directive.name() + " changes");
         }
+    }
+
+    /// Like [#onChange], and also where CONFIG SET gives the value that the directive has.
+    public void onEverySet(Directive<?> directive, Reaction reaction) {
+        onChange(directive, reaction);
+        reactToOldValue.add(directive);
     }
 
     /// The node is a member of a set: nobody may turn on what would part its data from the others'.
@@ -193,7 +200,7 @@ public final class ConfigChanges implements ConfigControl {
         for (int i = 0; i < changes.size(); i++) {
             Settings.Change change = changes.get(i);
             Reaction reaction = reactions.get(change.directive());
-            if (reaction == null || change.hasValueOf(undo.get(i))) {
+            if (reaction == null || (change.hasValueOf(undo.get(i)) && !reactToOldValue.contains(change.directive()))) {
                 continue;
             }
             try {

@@ -57,6 +57,7 @@ public final class EngineCore {
     private boolean isLoading;
     private boolean awaitsCopy;
     private boolean skipsChecksums;
+    private Certificates certificates = Certificates.NONE;
 
     /// @param random a secure generator: ids of nodes and histories come from it
     /// @param memory where the data is to live
@@ -108,6 +109,14 @@ public final class EngineCore {
 
     public NodeLog log() {
         return log;
+    }
+
+    public Certificates certificates() {
+        return certificates;
+    }
+
+    public void certificates(Certificates inForce) {
+        certificates = inForce;
     }
 
     public RandomGenerator random() {

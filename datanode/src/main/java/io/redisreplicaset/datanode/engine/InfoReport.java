@@ -174,7 +174,7 @@ public final class InfoReport {
                 .add("java_version", Runtime.version().toString())
                 .add("process_id", ProcessHandle.current().pid())
                 .add("run_id", core.runId())
-                .add("tcp_port", core.settings().whole(Directives.PORT))
+                .add("tcp_port", core.settings().shownPort())
                 .add("server_time_usec", core.clock().unixMillis() * 1000)
                 .add("uptime_in_seconds", uptime)
                 .add("uptime_in_days", uptime / 86400)

@@ -58,6 +58,7 @@
 /// | [ClientEviction] | `maxmemory-clients`: which clients go |
 /// | [MemoryUpkeep] | gives memory back that the data left |
 /// | [ConfigChanges] | what settings ask for, at the start and by CONFIG SET; CONFIG REWRITE |
+/// | [Certificates] | what the node tells of its TLS |
 /// | [Monitors] | MONITOR |
 /// | [InfoReport], `MemoryLines`, [InfoSource] | INFO, and who adds lines to it |
 /// | [MemoryRoom] | how much memory there is for data that come all at once |

@@ -93,7 +93,7 @@ final class Admin implements EnginePart {
     private NodeView look() {
         Optional<MembershipStatus> status = membership.map(Membership::member).flatMap(SetMember::status);
         long replicas = core.clients().all().stream().filter(Client::isReplica).count();
-        return new NodeView(service(status), member(status), keys(), traffic(replicas), replication(replicas));
+        return new NodeView(service(status), member(status), keys(), traffic(replicas), replication(replicas), core.certificates());
     }
 
     private NodeView.Service service(Optional<MembershipStatus> status) {

@@ -53,6 +53,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.persistence.disk.SystemVolume;
 import io.redisreplicaset.datanode.persistence.disk.Volume;
 import io.redisreplicaset.datanode.persistence.disk.WalkThreads;
+import io.redisreplicaset.datanode.transport.Encryption;
 import io.redisreplicaset.datanode.transport.Listeners;
 import io.redisreplicaset.datanode.transport.OwnerLoop;
 import io.redisreplicaset.datanode.transport.ReplicaFeed;
@@ -100,7 +101,7 @@ final class DataNode {
         log = LogWriter.open(settings, line.sentinel().isPresent());
         line.warnings().forEach(log::warning);
         SystemClock clock = new SystemClock();
-        loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock);
+        loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
         exit = new Exit(loop);
         PooledByteBufAllocator allocator = PooledByteBufAllocator.DEFAULT;
         SystemMemory.fit(settings, log);
@@ -108,6 +109,7 @@ final class DataNode {
         core = new EngineCore(settings, clock, log, new SecureRandom(), memory, allocator);
         ConfigChanges config = new ConfigChanges(core, line.file().map(ConfigOnDisk::new));
         config.onChange(Directives.LOG_LEVEL, () -> log.level(settings.get(Directives.LOG_LEVEL)));
+        TlsService tls = new TlsService(core, loop);
         UsersAtStart.apply(core, line.users(), files.folder());
         membership = Membership.configured(core, loop, files.folder());
         SetMembership set =
@@ -134,7 +136,7 @@ final class DataNode {
         List<EnginePart> parts =
                 new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
         List<InfoSource> info = new ArrayList<>(
-                List.of(new ServerLines(loop.kind(), line.file()), snapshots, aof, replication, transfers, shutdown));
+                List.of(new ServerLines(loop.kind(), line.file()), tls, snapshots, aof, replication, transfers, shutdown));
         membership.ifPresent(present -> {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
@@ -170,6 +172,7 @@ final class DataNode {
         config.onChange(
                 Directives.PORT, () -> listeners.follow(settings, "Unable to listen on this port. Check server logs."));
         config.onChange(Directives.BIND, () -> listeners.follow(settings, "Failed to bind to specified addresses."));
+        tls.follow(config, listeners);
         banner();
         admin.open();
         if (sentinel.isPresent()) {
@@ -181,7 +184,7 @@ final class DataNode {
     /// Whoever waits for this line, as Redis's own tests do, can connect behind it.
     private void banner() {
         log.raw("rrs-node " + Release.ours() + " (speaks as Redis " + Release.REDIS_COMPATIBLE + ") Port: "
-                + settings.whole(Directives.PORT) + " PID: "
+                + settings.shownPort() + " PID: "
                 + ProcessHandle.current().pid());
     }
 

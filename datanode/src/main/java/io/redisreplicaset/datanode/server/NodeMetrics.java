@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.redisreplicaset.datanode.engine.Certificates;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -25,6 +26,11 @@ final class NodeMetrics {
         describeKeys(new Group<>(NodeView::keys));
         describeTraffic(new Group<>(NodeView::traffic));
         describeReplication(new Group<>(NodeView::replication));
+        new Group<>(NodeView::certificates)
+                .gauge(
+                        "rrs.node.tls.certificate.expiry.timestamp.seconds",
+                        "When the certificate in force ends, in Unix time; 0 without TLS.",
+                        Certificates::expiryUnixSeconds);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmGcMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);

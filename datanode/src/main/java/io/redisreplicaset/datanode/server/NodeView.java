@@ -1,10 +1,12 @@
 package io.redisreplicaset.datanode.server;
 
+import io.redisreplicaset.datanode.engine.Certificates;
+
 /// What the owner has last published of itself, for threads that may only look. One object a tick, never changed.
 ///
 /// [Admin] makes it and answers probes from it, and [NodeMetrics] reads the rest. INFO, ROLE and REPLICASET need no
 /// copy: they run on the owner's thread.
-record NodeView(Service service, Member member, Keys keys, Traffic traffic, Replication replication) {
+record NodeView(Service service, Member member, Keys keys, Traffic traffic, Replication replication, Certificates certificates) {
     /// Whether clients may be sent here.
     ///
     /// @param role `master`, `replica`, or a set's word for a node that is neither
@@ -46,6 +48,7 @@ record NodeView(Service service, Member member, Keys keys, Traffic traffic, Repl
                 new Member(0, 0, false),
                 new Keys(0, 0, 0, 0),
                 new Traffic(0, 0, 0, 0, 0, 0),
-                new Replication(0, 0, -1, 0, 0, 0));
+                new Replication(0, 0, -1, 0, 0, 0),
+                Certificates.NONE);
     }
 }

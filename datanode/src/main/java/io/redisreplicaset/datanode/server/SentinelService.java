@@ -39,7 +39,7 @@ final class SentinelService implements EnginePart {
         Settings settings = core.settings();
         machine = new SentinelMachine(
                 new SentinelMachine.Identity(
-                        core.newId(), (int) settings.whole(Directives.PORT), settings.get(Directives.REQUIRE_PASS)),
+                        core.newId(), settings.portForPeers(), settings.get(Directives.REQUIRE_PASS)),
                 line.sentinel().orElseThrow(),
                 new SentinelConf(core, new ConfigOnDisk(line.file().orElseThrow()), folder),
                 core.random(),

@@ -14,6 +14,7 @@
 /// | `NodeHistory` | what the append-only file and the history know of each other |
 /// | `NoMembership` | REPLICASET on a node of no set |
 /// | `UsersAtStart`, `UserFileOnDisk` | the users in force from the start; the file that `aclfile` names |
+/// | `TlsService` | TLS, wired: at the start, by CONFIG SET, and when its files change |
 /// | `PasswordFile` | passwords come from files |
 /// | `AwaitedFileWork` | a bounded wait for the file of the configuration, or of the users |
 /// | `ConfigOnDisk`, `ProcessFiles` | the `redis.conf`; the data folder and the pid file |

@@ -10,7 +10,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.failure.PlainReason;
@@ -29,14 +31,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The sockets that clients connect to: `bind`, `port`, `replicaset-master-port`, `replicaset-sentinel-port`,
+/// The sockets that clients connect to: `bind`, `port`, `tls-port`, `replicaset-master-port`, `replicaset-sentinel-port`,
 /// `unixsocket`.
 public final class Listeners {
     /// Left to itself, the epoll transport takes one.
     private static final int ACCEPTS_A_TURN = 128;
 
     /// @param address as `bind` names it
-    private record Place(String address, int port) {}
+    /// @param port what it is for
+    private record Place(String address, int number, Directive<Long> port) {}
 
     private final Engine engine;
     private final OwnerLoop owner;
@@ -87,34 +90,41 @@ public final class Listeners {
 
     private void followAddresses(Settings settings) throws IOException {
         List<String> addresses = settings.get(Directives.BIND);
-        int port = (int) settings.whole(Directives.PORT);
-        int ofMaster = masterPort.isPresent() ? (int) settings.whole(Directives.REPLICASET_MASTER_PORT) : 0;
         // First: `*` is taken only where nobody has one address of that port.
         channels.entrySet().removeIf(each -> {
             Place place = each.getKey();
-            boolean isWanted = addresses.contains(place.address) && (place.port == port || place.port == ofMaster);
+            boolean isWanted = addresses.contains(place.address) && place.number == settings.whole(place.port);
             if (!isWanted) {
                 ChannelActions.close(each.getValue());
             }
             return !isWanted;
         });
-        bindAll(addresses, port, this::bootstrap);
+        Optional<Doorway.Plain> ofSet = switch (SetTls.of(settings)) {
+            case NO -> Optional.empty();
+            case ALLOWED, PREFERRED -> Optional.of(Doorway.Plain.SERVED);
+            case REQUIRED -> Optional.of(Doorway.Plain.REFUSED);
+        };
+        bindAll(settings, Directives.PORT, () -> bootstrap(ofSet));
+        bindAll(settings, Directives.TLS_PORT, () -> bootstrap(Optional.of(Doorway.Plain.CLOSED)));
         if (masterPort.isPresent()) {
             MasterPort passages = masterPort.get();
-            bindAll(addresses, ofMaster, () -> masterBootstrap(passages));
-            bindAll(addresses, (int) settings.whole(Directives.REPLICASET_SENTINEL_PORT), this::bootstrap);
+            bindAll(settings, Directives.REPLICASET_MASTER_PORT, () -> masterBootstrap(passages, ofSet));
+            bindAll(settings, Directives.REPLICASET_SENTINEL_PORT, () -> bootstrap(ofSet));
         }
     }
 
     /// Port 0 is none, and so are no addresses.
-    private void bindAll(List<String> addresses, int port, Supplier<ServerBootstrap> bootstrap) throws IOException {
-        boolean hasOne = port == 0 || addresses.isEmpty();
-        for (String address : port == 0 ? List.<String>of() : addresses) {
-            Place place = new Place(address, port);
+    private void bindAll(Settings settings, Directive<Long> port, Supplier<ServerBootstrap> bootstrap)
+            throws IOException {
+        int number = (int) settings.whole(port);
+        List<String> addresses = number == 0 ? List.of() : settings.get(Directives.BIND);
+        boolean hasOne = addresses.isEmpty();
+        for (String address : addresses) {
+            Place place = new Place(address, number, port);
             hasOne |= channels.containsKey(place) || bind(place, bootstrap.get());
         }
         if (!hasOne) {
-            throw new IOException("Failed listening on port " + port + " (tcp), aborting.");
+            throw new IOException("Failed listening on port " + number + " (tcp), aborting.");
         }
     }
 
@@ -127,14 +137,14 @@ public final class Listeners {
                     address.equals("*") ? new InetSocketAddress(0).getAddress() : InetAddress.getByName(address);
             channels.put(
                     place,
-                    listen(bootstrap.channelFactory(owner.kind()::server), new InetSocketAddress(host, place.port)));
+                    listen(bootstrap.channelFactory(owner.kind()::server), new InetSocketAddress(host, place.number)));
             return true;
         } catch (IOException failed) {
             if (isOptional) {
                 return false;
             }
             throw new IOException(
-                    "Could not create server TCP listening socket " + address + ":" + place.port + ": bind: "
+                    "Could not create server TCP listening socket " + address + ":" + place.number + ": bind: "
                             + PlainReason.of(failed),
                     failed);
         }
@@ -145,7 +155,7 @@ public final class Listeners {
         SocketAddress address = owner.kind() == TransportKind.NIO
                 ? UnixDomainSocketAddress.of(path)
                 : new DomainSocketAddress(path.toFile());
-        unixChannel = listen(bootstrap().channelFactory(owner.kind()::unixServer), address);
+        unixChannel = listen(bootstrap(Optional.empty()).channelFactory(owner.kind()::unixServer), address);
         unixSocket = path;
         if (permissions > 0) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(symbolic(permissions)));
@@ -163,16 +173,17 @@ public final class Listeners {
         return text.toString();
     }
 
-    private ServerBootstrap bootstrap() {
-        return bootstrap(() -> new ClientSession(engine, owner));
+    /// @param tls empty for a port without TLS; else what becomes of those who come without it
+    private ServerBootstrap bootstrap(Optional<Doorway.Plain> tls) {
+        return bootstrap(() -> new ClientSession(engine, owner), tls);
     }
 
     /// Nothing of a client is read before it is known who reads it.
-    private ServerBootstrap masterBootstrap(MasterPort port) {
-        return bootstrap(() -> new Passage(port, engine)).childOption(ChannelOption.AUTO_READ, false);
+    private ServerBootstrap masterBootstrap(MasterPort port, Optional<Doorway.Plain> tls) {
+        return bootstrap(() -> new Passage(port, engine), tls).childOption(ChannelOption.AUTO_READ, false);
     }
 
-    private ServerBootstrap bootstrap(Supplier<ChannelInboundHandler> session) {
+    private ServerBootstrap bootstrap(Supplier<ChannelInboundHandler> session, Optional<Doorway.Plain> tls) {
         Settings settings = engine.settings();
         return new ServerBootstrap()
                 .group(owner.eventLoop(), ioThreads == null ? owner.eventLoop() : ioThreads.loops())
@@ -189,6 +200,9 @@ public final class Listeners {
                     @Override
                     protected void initChannel(Channel channel) {
                         SocketOptions.tune(channel, settings);
+                        if (tls.isPresent()) {
+                            channel.pipeline().addLast(new Doorway(owner.encryption().handshakes(), tls.get()));
+                        }
                         attach(channel, session.get());
                     }
                 });

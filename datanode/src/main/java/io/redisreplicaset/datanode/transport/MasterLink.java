@@ -30,7 +30,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     private static final int MAX_ANSWER_BYTES = 4096;
 
     private final OwnerLoop owner;
-    private final String setId;
+    private final List<String> announcement;
     private final SetPassword password;
     private final MasterRoute.There master;
     private final Listener listener;
@@ -62,9 +62,10 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         void closed();
     }
 
-    MasterLink(OwnerLoop owner, String setId, SetPassword password, MasterRoute.There master, Listener listener) {
+    /// @param announcement the `REPLICASET CLIENT` that asks for the client
+    MasterLink(OwnerLoop owner, List<String> announcement, SetPassword password, MasterRoute.There master, Listener listener) {
         this.owner = owner;
-        this.setId = setId;
+        this.announcement = announcement;
         this.password = password;
         this.master = master;
         this.listener = listener;
@@ -80,7 +81,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         }
         ChannelFuture opening = new Bootstrap()
                 .group(owner.eventLoop())
-                .channelFactory(owner.kind()::client)
+                .channelFactory(owner::newLink)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
@@ -170,7 +171,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
             failed("the node there does not prove that it is of this set: " + LoginCall.POSSIBLE_CAUSES);
             return;
         }
-        ask(ctx, List.of(proof.get(), List.of("REPLICASET", "CLIENT", setId, Long.toString(master.epoch()))));
+        ask(ctx, List.of(proof.get(), announcement));
     }
 
     private void settle(RespValue answer) {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.transport;
 
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.InfoReport;
@@ -8,6 +9,7 @@ import io.redisreplicaset.datanode.engine.InfoSource;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParties;
 import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.membership.MasterRoute;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -63,8 +65,14 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
     }
 
     /// The way to the master for one client.
-    MasterLink link(MasterRoute.There master, MasterLink.Listener listener) {
-        return new MasterLink(owner, settings.get(Directives.REPLICASET_ID), password, master, listener);
+    MasterLink link(MasterRoute.There master, SetTls.Arrival client, MasterLink.Listener listener) {
+        List<String> announcement = new ArrayList<>(
+                List.of("REPLICASET", "CLIENT", settings.get(Directives.REPLICASET_ID), Long.toString(master.epoch())));
+        // A master that takes a plain link takes any client, and may be of a release that does not know the word.
+        if (SetTls.of(settings).encryptsLinks()) {
+            announcement.add(client.word());
+        }
+        return new MasterLink(owner, announcement, password, master, listener);
     }
 
     /// A connection was accepted.

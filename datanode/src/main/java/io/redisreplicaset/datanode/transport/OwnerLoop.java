@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.transport;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ManualIoEventLoop;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Clock;
 import io.redisreplicaset.datanode.engine.Engine;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ public final class OwnerLoop {
 
     private final ManualIoEventLoop loop;
     private final TransportKind kind;
+    private final Encryption encryption;
     private final OwnerInbox inbox;
     private final byte[] scratch = new byte[READ_BYTES];
     private final List<Unflushed> unflushed = new ArrayList<>();
@@ -33,8 +36,9 @@ public final class OwnerLoop {
     private volatile long turnNanos;
 
     /// Must be called on the thread that will run the loop.
-    public OwnerLoop(TransportKind kind, Clock clock) {
+    public OwnerLoop(TransportKind kind, Clock clock, Encryption encryption) {
         this.kind = kind;
+        this.encryption = encryption;
         this.clock = clock;
         this.turnNanos = clock.nanos();
         this.loop = new ManualIoEventLoop(Thread.currentThread(), kind.handlers());
@@ -44,6 +48,15 @@ public final class OwnerLoop {
 
     public TransportKind kind() {
         return kind;
+    }
+
+    public Encryption encryption() {
+        return encryption;
+    }
+
+    /// A socket for a link to another node or to a Sentinel. One with TLS counts as connected behind its handshake.
+    Channel newLink() {
+        return encryption.ofLink(kind.client(), Directives.TLS_REPLICATION);
     }
 
     public ManualIoEventLoop eventLoop() {

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.AttributeKey;
+import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import java.io.IOException;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.Listener {
     /// How long the master may take to say whether it takes the client.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// Set on a connection with TLS.
+    static final AttributeKey<SetTls.Arrival> ARRIVAL = AttributeKey.valueOf("arrival");
 
     private enum State {
         WAITING,
@@ -116,7 +121,8 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         state = State.ASKING;
         askedNanos = nowNanos;
         port.asking(1);
-        MasterLink opening = port.link(master, this);
+        SetTls.Arrival arrival = context().channel().attr(ARRIVAL).get();
+        MasterLink opening = port.link(master, arrival == null ? SetTls.Arrival.PLAIN : arrival, this);
         link = opening;
         opening.open();
     }
@@ -193,7 +199,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         state = State.WAITING;
         link().abandon();
         link = null;
-        if (why.startsWith("ERR max number of clients")) {
+        if (why.startsWith("ERR max number of clients") || why.startsWith(SetTls.REFUSED)) {
             refuse(why);
         }
     }

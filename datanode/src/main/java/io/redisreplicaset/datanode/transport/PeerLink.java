@@ -78,7 +78,7 @@ final class PeerLink {
         ChannelActions.onFailure(
                 new Bootstrap()
                         .group(owner.eventLoop())
-                        .channelFactory(owner.kind()::client)
+                        .channelFactory(owner::newLink)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                         .option(ChannelOption.TCP_NODELAY, true)
                         .handler(new Handler())

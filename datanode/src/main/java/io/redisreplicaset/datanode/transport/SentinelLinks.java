@@ -90,7 +90,7 @@ public final class SentinelLinks {
         void open(InetSocketAddress target) {
             Bootstrap bootstrap = new Bootstrap()
                     .group(owner.eventLoop())
-                    .channelFactory(owner.kind()::client)
+                    .channelFactory(owner::newLink)
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)

@@ -12,6 +12,7 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.KeyTransfer;
 import io.redisreplicaset.datanode.command.KeyTransfer.Failure;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespLimits;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
@@ -116,7 +117,7 @@ final class TransferLink extends ChannelInboundHandlerAdapter {
         long timeoutMillis = waiting.target().timeoutMillis();
         ChannelFuture opening = new Bootstrap()
                 .group(owner.eventLoop())
-                .channelFactory(owner.kind()::client)
+                .channelFactory(() -> owner.encryption().ofLink(owner.kind().client(), Directives.TLS_CLUSTER))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(timeoutMillis, Integer.MAX_VALUE))
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)

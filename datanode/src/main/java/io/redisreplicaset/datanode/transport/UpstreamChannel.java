@@ -64,7 +64,7 @@ final class UpstreamChannel implements UpstreamConnection, OwnerLoop.Unflushed {
         }
         ChannelFuture future = new Bootstrap()
                 .group(owner.eventLoop())
-                .channelFactory(owner.kind()::client)
+                .channelFactory(owner::newLink)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         Math.min(timeoutSeconds * MILLIS_A_SECOND, Integer.MAX_VALUE))
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)

@@ -11,6 +11,9 @@
 /// | [OwnerLoop] | the event loop whose thread owns the data |
 /// | `IoThreads`, `Handover`, `OwnerInbox` | `io-threads`; a connection on one of them; their way to the owner |
 /// | [Listeners], `ProtectedMode` | the sockets that clients connect to; who may, where there is no password |
+/// | [Encryption], `Handshakes` | which connections have TLS; how it begins, and what that may cost |
+/// | `Doorway` | a connection to a port with TLS, until it is known what it speaks and the handshake is done |
+/// | `TlsIntake`, `TlsGate` | the socket's side of Netty's TLS handler; the session's side |
 /// | `ClientSession`, `OutputGuard` | one client's connection; what a client that does not read may cost |
 /// | `PendingInput` | what a client has sent that has not run yet |
 /// | `ReadSwitch` | whether a connection is read: as long as nobody has a reason against it |

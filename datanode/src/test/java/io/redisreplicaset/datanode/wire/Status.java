@@ -40,6 +40,10 @@ record Status(Map<String, RespValue> fields) {
         return Long.parseLong(text(key));
     }
 
+    List<String> texts(String key) {
+        return elements(field(key)).stream().map(RespValue::asText).toList();
+    }
+
     /// Rows of `replicas` or `peers`.
     List<List<String>> rows(String key) {
         return elements(field(key)).stream()

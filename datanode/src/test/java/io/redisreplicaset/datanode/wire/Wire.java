@@ -19,11 +19,17 @@ public final class Wire implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int MAX_REPLY_BYTES = 256 * 1024 * 1024;
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final ReplyParser replies = new ReplyParser(MAX_REPLY_BYTES);
     private final byte[] buffer = new byte[64 * 1024];
 
     public Wire(int port) {
+        this(new Socket(), port);
+    }
+
+    /// @param socket not connected yet
+    Wire(Socket socket, int port) {
+        this.socket = socket;
         try {
             socket.setTcpNoDelay(true);
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), (int) PATIENCE.toMillis());

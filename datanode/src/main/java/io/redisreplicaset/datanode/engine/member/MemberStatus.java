@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.member;
 
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.Certificates;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.InfoReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
@@ -14,7 +15,7 @@ import java.util.List;
 
 /// The status map of `config/docs/node-protocol.md`, from the membership's part and the engine's.
 final class MemberStatus {
-    private static final int FIELDS = 41;
+    private static final int FIELDS = 43;
 
     private MemberStatus() {}
 
@@ -70,6 +71,7 @@ final class MemberStatus {
         whole(reply, "diskBytes", disk.space().totalBytes());
         whole(reply, "diskUsedPercent", disk.space().usedPercent());
         whole(reply, "savedPercent", disk.savedPercent());
+        certificates(reply, core.certificates());
         replicas(reply, replication);
         peers(reply, status.peers());
     }
@@ -78,6 +80,13 @@ final class MemberStatus {
         int percent = core.loadProgress().percent();
         boolean hasNotBegun = core.isLoading() && percent == 100;
         return hasNotBegun ? 0 : percent;
+    }
+
+    private static void certificates(RespWriter reply, Certificates certificates) {
+        text(reply, "tlsCertificate", certificates.own());
+        reply.bulk("tlsAuthorities");
+        reply.array(certificates.authorities().size());
+        certificates.authorities().forEach(reply::bulk);
     }
 
     private static void replicas(RespWriter reply, MemberReplication replication) {

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConnectionLimit;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -126,9 +127,15 @@ final class ReplicasetCommand implements MembershipControl {
     /// The node that has passed this connection on is done with its introduction: what follows is said by an ordinary
     /// client, who has to log in for himself.
     private void client(Invocation in, long nowNanos) {
-        require(in, 4, 4);
+        require(in, 4, 5);
         machine.settle(machine.membership().clientPassedOn(in.text(2), epoch(in, 3), nowNanos));
         Settings settings = in.node().settings();
+        // The node in between has shown its own certificate, and may ask less of clients than this one does.
+        SetTls.Arrival arrival = in.count() == 5 ? SetTls.Arrival.of(in.text(4)) : SetTls.Arrival.PLAIN;
+        Optional<String> refusal = SetTls.refusal(settings, arrival);
+        if (refusal.isPresent()) {
+            throw new ErrorReply(refusal.get());
+        }
         // The places behind `maxclients` are the set's own.
         if (in.node().clients().size() > settings.whole(Directives.MAX_CLIENTS)) {
             throw new ErrorReply(ConnectionLimit.REFUSAL);
@@ -226,7 +233,7 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Push the status at every change.",
                 "HEARTBEAT <setId> <nodeId> <name> <promisedEpoch>",
                 "    Between nodes.",
-                "CLIENT <setId> <epoch>",
+                "CLIENT <setId> <epoch> [plain|tls|certified]",
                 "    Between nodes: what follows comes from a client of the master of that epoch.",
                 "HELP",
                 "    Print this help.");

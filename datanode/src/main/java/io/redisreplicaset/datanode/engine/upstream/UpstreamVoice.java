@@ -42,7 +42,7 @@ final class UpstreamVoice {
         return new Introduction(
                 settings.get(Directives.MASTER_USER),
                 settings.get(Directives.MASTER_AUTH),
-                (int) (announcedPort == 0 ? settings.whole(Directives.PORT) : announcedPort),
+                (int) (announcedPort == 0 ? settings.portForPeers() : announcedPort),
                 settings.get(Directives.REPLICA_ANNOUNCE_IP),
                 membership.password().map(password -> password.call(upstream.remoteAddress())),
                 hello.isPresent() && hello.get().historyEpoch() > 0,

@@ -1,0 +1,150 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SetTls;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.Certificates;
+import io.redisreplicaset.datanode.engine.ConfigChanges;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.engine.InfoSource;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.tls.Renewal;
+import io.redisreplicaset.datanode.tls.TlsContext;
+import io.redisreplicaset.datanode.tls.TlsOptions;
+import io.redisreplicaset.datanode.transport.Encryption;
+import io.redisreplicaset.datanode.transport.Listeners;
+import io.redisreplicaset.datanode.transport.OwnerLoop;
+import java.io.IOException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// TLS, wired: the files are read at the start, by CONFIG SET, and twice a second on a thread of their own.
+final class TlsService implements InfoSource {
+    private static final long LOOK_MILLIS = 500;
+
+    private final EngineCore core;
+    private final OwnerLoop loop;
+    private final AwaitedFileWork disk = new AwaitedFileWork();
+
+    /// Null until TLS is wanted for the first time.
+    private @Nullable Renewal renewal;
+
+    private volatile boolean isWanted;
+
+    /// @throws ConfigException the directives or their files can't be used
+    TlsService(EngineCore core, OwnerLoop loop) throws ConfigException {
+        this.core = core;
+        this.loop = loop;
+        load();
+    }
+
+    /// CONFIG SET of a file's name reads the file also where the name is the old one, as in Redis.
+    void follow(ConfigChanges config, Listeners listeners) {
+        for (Directive<?> directive : Directives.OF_TLS) {
+            config.onEverySet(directive, this::reload);
+        }
+        config.onChange(Directives.TLS_PORT, () -> {
+            reload();
+            listeners.follow(core.settings(), "Unable to listen on this port. Check server logs.");
+        });
+    }
+
+    private void reload() throws ConfigException {
+        try {
+            load();
+        } catch (ConfigException refused) {
+            core.log().warning("Failed to configure TLS: " + refused.getMessage());
+            throw new ConfigException("Unable to update TLS configuration. Check server logs.");
+        }
+    }
+
+    private void load() throws ConfigException {
+        Settings settings = core.settings();
+        requireOneSwitch(settings);
+        if (Encryption.isWanted(settings)) {
+            TlsContext next = read(new TlsOptions(settings));
+            if (renewal == null) {
+                begin(new Renewal(next));
+            } else {
+                renewal.replace(next);
+            }
+        }
+        isWanted = Encryption.isWanted(settings);
+        publish();
+    }
+
+    private static void requireOneSwitch(Settings settings) throws ConfigException {
+        boolean isMember = !settings.get(Directives.REPLICASET_ID).isEmpty();
+        if (isMember && settings.isOn(Directives.TLS_REPLICATION)) {
+            throw new ConfigException("tls-replication: wanted no in a set, where replicaset-tls decides, got yes");
+        }
+        if (!isMember && SetTls.of(settings) != SetTls.NO) {
+            throw new ConfigException("replicaset-tls: wanted no on a node without replicaset-id, got "
+                    + settings.get(Directives.REPLICASET_TLS));
+        }
+    }
+
+    private TlsContext read(TlsOptions options) throws ConfigException {
+        TlsContext present = renewal == null ? null : renewal.inForce();
+        try {
+            return disk.run(() -> {
+                try {
+                    return Renewal.load(options, present);
+                } catch (ConfigException refused) {
+                    throw new IOException(refused.getMessage(), refused);
+                }
+            });
+        } catch (IOException failed) {
+            throw new ConfigException(PlainReason.of(failed));
+        }
+    }
+
+    @SuppressWarnings("resource") // the thread lives as long as the process
+    private void begin(Renewal first) {
+        renewal = first;
+        loop.encryption().begin(first::inForce);
+        Future<?> _ = Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().name("tls-files").factory())
+                .scheduleWithFixedDelay(() -> look(first), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void look(Renewal files) {
+        switch (isWanted ? files.look() : new Renewal.Finding.Nothing()) {
+            case Renewal.Finding.Nothing _ -> {}
+            case Renewal.Finding.Renewed _ -> loop.tasks().execute(this::publish);
+            case Renewal.Finding.Unusable(String why) ->
+                core.log().warning("The changed TLS files can't be used, and the old ones stay in force: " + why);
+        }
+    }
+
+    private void publish() {
+        if (renewal == null || !isWanted) {
+            core.certificates(Certificates.NONE);
+            return;
+        }
+        TlsContext context = renewal.inForce();
+        Certificates now = new Certificates(
+                context.fingerprint(),
+                context.authorityFingerprints(),
+                context.expiry().getEpochSecond());
+        if (!now.equals(core.certificates())) {
+            core.certificates(now);
+            core.log()
+                    .notice("TLS certificate " + now.own() + " is in force, valid until " + context.expiry()
+                            + "; trusted authorities: " + now.authorities().size());
+        }
+    }
+
+    @Override
+    public void describe(String section, InfoReport.Lines lines) {
+        if (section.equals("server") && isWanted) {
+            lines.add("tls_certificate_sha256", core.certificates().own())
+                    .add("tls_certificate_expiry", core.certificates().expiryUnixSeconds());
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.redisreplicaset.datanode.tls;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+/// A chain of certificates with its key. It is shown to every peer, whichever authorities that one names: the JDK's
+/// own choice would show none then, and the peer's log could not tell what is wrong.
+final class Identity extends X509ExtendedKeyManager {
+    private static final String ALIAS = "node";
+
+    private final List<X509Certificate> chain;
+    private final PrivateKey key;
+
+    private Identity(List<X509Certificate> chain, PrivateKey key) {
+        this.chain = chain;
+        this.key = key;
+    }
+
+    static Identity read(TlsFiles files, Directive<String> chainFile, Directive<String> keyFile, String password)
+            throws ConfigException {
+        List<X509Certificate> chain = certificates(files, chainFile);
+        try {
+            return new Identity(
+                    chain,
+                    PrivateKeys.read(
+                            files.text(keyFile), password, chain.getFirst().getPublicKey()));
+        } catch (GeneralSecurityException refused) {
+            throw files.refusal(keyFile, PlainReason.of(refused));
+        }
+    }
+
+    static List<X509Certificate> certificates(TlsFiles files, Directive<String> file) throws ConfigException {
+        try {
+            return Pem.certificates(files.text(file));
+        } catch (GeneralSecurityException refused) {
+            throw files.refusal(file, PlainReason.of(refused));
+        }
+    }
+
+    X509Certificate leaf() {
+        return chain.getFirst();
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+        return chain.toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+        return key;
+    }
+
+    @Override
+    public String chooseEngineClientAlias(String[] keyTypes, Principal[] issuers, SSLEngine engine) {
+        return ALIAS;
+    }
+
+    @Override
+    public String chooseEngineServerAlias(String keyType, Principal[] issuers, SSLEngine engine) {
+        return ALIAS;
+    }
+
+    @Override
+    public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+        return ALIAS;
+    }
+
+    @Override
+    public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+        return ALIAS;
+    }
+
+    @Override
+    public String[] getClientAliases(String keyType, Principal[] issuers) {
+        return new String[] {ALIAS};
+    }
+
+    @Override
+    public String[] getServerAliases(String keyType, Principal[] issuers) {
+        return new String[] {ALIAS};
+    }
+}

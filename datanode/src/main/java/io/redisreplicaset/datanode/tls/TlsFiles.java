@@ -1,0 +1,91 @@
+package io.redisreplicaset.datanode.tls;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// What the files held at one moment. Contents are compared and not times: Kubernetes swaps a link to their folder.
+///
+/// @param texts by the directive that names the file; for the folder of authorities, all of its files in a row
+record TlsFiles(TlsOptions options, Map<Directive<String>, String> texts) {
+    /// Several times the bundle of all public authorities.
+    private static final int MAX_BYTES = 2 * 1024 * 1024;
+
+    private static final List<Directive<String>> FILES = List.of(
+            Directives.TLS_CERT_FILE,
+            Directives.TLS_KEY_FILE,
+            Directives.TLS_CLIENT_CERT_FILE,
+            Directives.TLS_CLIENT_KEY_FILE,
+            Directives.TLS_CA_CERT_FILE,
+            Directives.TLS_CA_CERT_DIR);
+
+    /// Waits for the disk.
+    static TlsFiles read(TlsOptions options) throws ConfigException {
+        Map<Directive<String>, String> texts = new HashMap<>();
+        for (Directive<String> directive : FILES) {
+            String name = options.get(directive);
+            try {
+                if (!name.isEmpty()) {
+                    Path path = Path.of(name);
+                    texts.put(directive, directive.equals(Directives.TLS_CA_CERT_DIR) ? folder(path) : file(path));
+                }
+            } catch (IOException | UncheckedIOException | InvalidPathException failed) {
+                throw new ConfigException(directive.name() + " " + name + ": " + PlainReason.of(failed));
+            }
+        }
+        return new TlsFiles(options, Map.copyOf(texts));
+    }
+
+    private static String file(Path path) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            return bounded(new String(in.readNBytes(MAX_BYTES + 1), StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    /// As for OpenSSL, only files count that `openssl rehash` has named: another one may lie there and not be trusted.
+    private static String folder(Path path) throws IOException {
+        StringBuilder all = new StringBuilder();
+        try (Stream<Path> entries = Files.list(path)) {
+            for (Path each : entries.sorted().toList()) {
+                if (String.valueOf(each.getFileName()).matches("[0-9a-f]{8}\\.\\d+") && all.length() <= MAX_BYTES) {
+                    all.append(file(each)).append('\n');
+                }
+            }
+        }
+        return bounded(all.toString());
+    }
+
+    private static String bounded(String text) throws IOException {
+        if (text.length() > MAX_BYTES) {
+            throw new IOException("wanted at most " + MAX_BYTES + " bytes, got more");
+        }
+        return text;
+    }
+
+    /// Empty where the directive names no file.
+    String text(Directive<String> directive) {
+        return texts.getOrDefault(directive, "");
+    }
+
+    ConfigException refusal(Directive<String> directive, String why) {
+        return new ConfigException(directive.name() + " " + options.get(directive) + ": " + why);
+    }
+
+    /// Keys are among the texts.
+    @Override
+    public String toString() {
+        return "TlsFiles" + texts.keySet();
+    }
+}

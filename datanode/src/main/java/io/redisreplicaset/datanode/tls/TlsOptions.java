@@ -1,0 +1,65 @@
+package io.redisreplicaset.datanode.tls;
+
+import io.redisreplicaset.datanode.config.ConfigException;
+import io.redisreplicaset.datanode.config.Directive;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SetTls;
+import io.redisreplicaset.datanode.config.Settings;
+import java.util.List;
+import java.util.Objects;
+
+/// What the `tls-…` directives ask for: a copy that any thread may read.
+public final class TlsOptions {
+    private final Settings settings;
+
+    /// @throws ConfigException a file that is needed is not named
+    public TlsOptions(Settings inForce) throws ConfigException {
+        settings = inForce.copy();
+        require(Directives.TLS_CERT_FILE, "TLS");
+        require(Directives.TLS_KEY_FILE, "TLS");
+        if (hasClientIdentity()) {
+            require(Directives.TLS_CLIENT_CERT_FILE, Directives.TLS_CLIENT_KEY_FILE.name());
+            require(Directives.TLS_CLIENT_KEY_FILE, Directives.TLS_CLIENT_CERT_FILE.name());
+        }
+        if (verifiesPeers() && get(Directives.TLS_CA_CERT_DIR).isEmpty()) {
+            require(Directives.TLS_CA_CERT_FILE, "checking the certificates of clients or of other servers");
+        }
+    }
+
+    private void require(Directive<String> file, String purpose) throws ConfigException {
+        if (get(file).isEmpty()) {
+            throw new ConfigException(file.name() + ": wanted a file for " + purpose + ", got none");
+        }
+    }
+
+    private boolean verifiesPeers() {
+        return !get(Directives.TLS_AUTH_CLIENTS).equals("no")
+                || get(Directives.TLS_REPLICATION)
+                || get(Directives.TLS_CLUSTER)
+                || SetTls.of(settings).encryptsLinks();
+    }
+
+    /// Whether the node shows another certificate where it is the one that connects.
+    boolean hasClientIdentity() {
+        return !get(Directives.TLS_CLIENT_CERT_FILE).isEmpty()
+                || !get(Directives.TLS_CLIENT_KEY_FILE).isEmpty();
+    }
+
+    <T> T get(Directive<T> directive) {
+        return settings.get(directive);
+    }
+
+    private List<String> values() {
+        return Directives.OF_TLS.stream().map(settings::render).toList();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof TlsOptions options && values().equals(options.values());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(values());
+    }
+}

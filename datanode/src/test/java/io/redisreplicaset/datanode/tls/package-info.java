@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,139 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.tls.Authority;
+import io.redisreplicaset.datanode.tls.Authority.Pair;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// `replicaset-tls`: the steps by which a running set gets TLS.
+final class SetTlsIT {
+    private static final String SET = MemberSet.SET_ID;
+    private static final String REFUSAL = "-NOTLS This node takes connections with TLS only";
+
+    private final List<Node> nodes = new ArrayList<>();
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private Authority authority;
+    private Pair pair;
+    private SSLSocketFactory certified;
+
+    private record Node(String name, NodeProcess process, int masterPort, int sentinelPort, Wire control) {
+        Status steer(String... words) {
+            List<String> all = new ArrayList<>(List.of("REPLICASET"));
+            all.addAll(List.of(words));
+            return Status.of(control.call(all.toArray(String[]::new)));
+        }
+
+        String port() {
+            return Integer.toString(process.port());
+        }
+    }
+
+    @BeforeEach
+    void certify() {
+        authority = Authority.in(folder, "authority");
+        pair = authority.issue("node");
+        certified = authority.sockets(pair);
+    }
+
+    @AfterEach
+    void end() {
+        nodes.forEach(node -> node.control.close());
+        nodes.forEach(node -> node.process.close());
+    }
+
+    private Node start(String mode, String... more) throws IOException {
+        String name = "kv-" + nodes.size();
+        int masterPort = PeerServer.freePort();
+        int sentinelPort = PeerServer.freePort();
+        List<String> all = new ArrayList<>(authority.directives(pair));
+        all.addAll(List.of("--replicaset-id", SET, "--replicaset-name", name, "--replicaset-tls", mode));
+        all.addAll(List.of("--replicaset-master-port", masterPort + "", "--replicaset-sentinel-port", sentinelPort + ""));
+        all.addAll(List.of("--repl-diskless-sync-delay", "0", "--replicaset-isolation", "keep-writing"));
+        all.addAll(List.of(more));
+        NodeProcess process =
+                NodeProcess.serving(Wish.in(Files.createDirectory(folder.resolve(name)), all.toArray(String[]::new)));
+        nodes.add(new Node(name, process, masterPort, sentinelPort, connect(mode, process.port())));
+        assertThat(nodes.getLast().control.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD))
+                .isEqualTo("OK");
+        return nodes.getLast();
+    }
+
+    private Wire connect(String mode, int port) throws IOException {
+        return mode.equals("no") ? new Wire(port) : new Wire(certified.createSocket(), port);
+    }
+
+    private static void join(Node master, Node replica) {
+        master.control.say("REPLICASET", "PEERS", SET, replica.name, "127.0.0.1", replica.port());
+        replica.control.say("REPLICASET", "PEERS", SET, master.name, "127.0.0.1", master.port());
+        String voter = master.steer("FENCE", SET, "1", "test").text("nodeId");
+        master.steer("PROMOTE", SET, "1", "test", "1", voter);
+        replica.steer("FOLLOW", SET, "1", "127.0.0.1", master.port());
+        await(() -> replica.steer("STATUS").text("synced").equals("1"));
+        for (Node each : List.of(master, replica)) {
+            await(() -> each.steer("STATUS").rows("peers").getFirst().get(3).equals("1"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, allowed", "allowed, preferred", "preferred, required"})
+    void neighbours_replicate_hear_each_other_and_pass_clients_on(String ofMaster, String ofReplica)
+            throws IOException {
+        Node master = start(ofMaster);
+        Node replica = start(ofReplica);
+        join(master, replica);
+
+        try (Wire client = connect(ofReplica, replica.masterPort);
+                Wire reader = connect(ofReplica, replica.process.port());
+                Wire asker = connect(ofReplica, replica.sentinelPort);
+                Wire plain = new Wire(master.masterPort)) {
+            String large = "x".repeat(1_000_000);
+            assertThat(client.send("SET", "k", large).send("GET", "k").readText())
+                    .isEqualTo("OK");
+            assertThat(client.readText()).isEqualTo(large);
+            assertThat(plain.say("STRLEN", "k")).isEqualTo("1000000");
+            await(() -> reader.say("STRLEN", "k").equals("1000000"));
+            await(() -> asker.say("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv").contains(master.port()));
+        }
+        assertThat(master.steer("STATUS").text("tlsCertificate"))
+                .isEqualTo(ofMaster.equals("no") ? "" : pair.fingerprint());
+        assertThat(replica.steer("STATUS").texts("tlsAuthorities"))
+                .containsExactly(authority.own().fingerprint());
+    }
+
+    @Test
+    void nobody_gets_past_what_the_master_requires_by_way_of_a_replica() throws IOException {
+        Node master = start("required");
+        Node replica = start("preferred", "--tls-auth-clients", "no", "--io-threads", "2");
+        join(master, replica);
+
+        for (int port : List.of(master.process.port(), master.masterPort, master.sentinelPort, replica.masterPort)) {
+            try (Wire plain = new Wire(port)) {
+                assertThat(plain.send("PING").everythingWithin(Server.PATIENCE)).isEqualTo(REFUSAL + "\r\n(closed)");
+            }
+        }
+        try (Wire anonymous = new Wire(authority.sockets(null).createSocket(), replica.masterPort);
+                Wire known = connect("required", master.masterPort)) {
+            assertThat(anonymous.say("PING")).startsWith("-NOTLS").endsWith("show a certificate");
+            assertThat(known.say("PING")).isEqualTo("PONG");
+        }
+    }
+}

@@ -1,0 +1,238 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import io.redisreplicaset.datanode.tls.Authority;
+import io.redisreplicaset.datanode.tls.Authority.Pair;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/// TLS on a node of no set, and on a Sentinel.
+final class TlsIT {
+    private final List<Server> started = new ArrayList<>();
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private Authority authority;
+    private Pair pair;
+
+    /// Its plain port is for the test's own questions.
+    private record Secured(Server server, int tlsPort) {
+        String say(String... words) {
+            try (Wire wire = server.wire()) {
+                return wire.say(words);
+            }
+        }
+    }
+
+    @BeforeEach
+    void certify() {
+        authority = Authority.in(folder, "authority");
+        pair = authority.issue("node");
+    }
+
+    @AfterEach
+    void end() {
+        started.forEach(Server::close);
+    }
+
+    private String[] directives(int tlsPort, String... more) {
+        List<String> all = new ArrayList<>(authority.directives(pair));
+        all.addAll(List.of("--tls-port", Integer.toString(tlsPort), "--tls-replication", "yes"));
+        all.addAll(List.of(more));
+        return all.toArray(String[]::new);
+    }
+
+    private Secured start(Program program, String... more) throws IOException {
+        int port = PeerServer.freePort();
+        started.add(program.start(folder, "at-" + port, directives(port, more)));
+        return new Secured(started.getLast(), port);
+    }
+
+    private static String ping(int port, SSLSocketFactory sockets) {
+        try (Jedis jedis = new Jedis(
+                new HostAndPort("127.0.0.1", port),
+                DefaultJedisClientConfig.builder()
+                        .ssl(true)
+                        .sslSocketFactory(sockets)
+                        .timeoutMillis((int) Server.PATIENCE.toMillis())
+                        .build())) {
+            return jedis.ping();
+        }
+    }
+
+    private String redisCli(int port, String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of("redis-cli", "--tls", "-p", Integer.toString(port)));
+        command.addAll(List.of("--cacert", authority.own().certificate().toString()));
+        command.addAll(List.of("--cert", pair.certificate() + "", "--key", pair.key() + ""));
+        command.addAll(List.of(words));
+        Process cli = new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new String(cli.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    @Test
+    void serves_those_whom_its_settings_let_in_and_outlives_the_others() throws IOException {
+        Secured node = start(Program.NODE, "--io-threads", "2");
+        SSLSocketFactory anonymous = authority.sockets(null);
+        try (Wire half = new Wire(node.tlsPort).sendBytes(new byte[] {22, 3, 1, 2, 0, 1});
+                Wire garbage = new Wire(node.tlsPort).sendText("\026AUTH a-password\r\n");
+                Wire plain = new Wire(node.tlsPort).send("PING")) {
+            assertThat(garbage.isClosedWithin(Server.PATIENCE)).isTrue();
+            assertThat(plain.everythingWithin(Server.PATIENCE)).isEqualTo("(closed)");
+            assertThat(redisCli(node.tlsPort, "PING")).isEqualTo("PONG");
+            assertThat(ping(node.tlsPort, authority.sockets(pair))).isEqualTo("PONG");
+            assertThatThrownBy(() -> ping(node.tlsPort, anonymous)).isInstanceOf(JedisConnectionException.class);
+
+            assertThat(node.say("CONFIG", "SET", "tls-auth-clients", "optional", "tls-protocols", "TLSv1.2"))
+                    .isEqualTo("OK");
+            assertThat(node.say("CONFIG", "SET", "tls-auth-clients", "yes", "tls-key-file", "/nowhere"))
+                    .endsWith("Unable to update TLS configuration. Check server logs.");
+            assertThat(ping(node.tlsPort, anonymous)).isEqualTo("PONG");
+            pair = Authority.in(folder, "stranger").issue("intruder");
+            assertThat(redisCli(node.tlsPort, "PING")).doesNotContain("PONG");
+
+            assertThat(half.isClosedWithin(Server.PATIENCE)).isTrue();
+        }
+        assertThat(node.server.log()).contains("tls-key-file /nowhere: No such file or directory");
+    }
+
+    @Test
+    void copies_from_redis_and_to_it_and_migrates_a_key() throws IOException {
+        Secured first = start(Program.REDIS);
+        Secured node = start(Program.NODE, "--tls-cluster", "yes");
+        Secured last = start(Program.REDIS);
+        first.say("DEBUG", "POPULATE", "20000", "key", "200");
+
+        node.say("REPLICAOF", "127.0.0.1", Integer.toString(first.tlsPort));
+        node.server.awaitSyncedWith(first.server);
+        last.say("REPLICAOF", "127.0.0.1", Integer.toString(node.tlsPort));
+        last.server.awaitSyncedWith(node.server);
+        first.say("SET", "large", "x".repeat(3_000_000));
+        last.server.awaitSyncedWith(first.server);
+
+        assertThat(List.of(node.server.digest(), last.server.digest())).containsOnly(first.server.digest());
+        assertThat(first.server.info("slave0")).contains("port=" + node.tlsPort);
+        node.say("REPLICAOF", "NO", "ONE");
+        assertThat(node.say("MIGRATE", "127.0.0.1", Integer.toString(first.tlsPort), "large", "1", "60000"))
+                .isEqualTo("OK");
+        assertThat(redisCli(first.tlsPort, "-n", "1", "STRLEN", "large")).isEqualTo("3000000");
+    }
+
+    @Test
+    void follows_no_master_of_another_authority_and_says_why() throws IOException {
+        Secured node = start(Program.NODE);
+        pair = Authority.in(folder, "stranger").issue("impostor");
+        Secured impostor = start(Program.REDIS);
+
+        node.say("REPLICAOF", "127.0.0.1", Integer.toString(impostor.tlsPort));
+
+        node.server.awaitLog("No TLS with 127.0.0.1:" + impostor.tlsPort);
+        assertThat(node.server.info("master_link_status")).isEqualTo("down");
+    }
+
+    /// As Kubernetes changes a mounted Secret.
+    private void mount(Path certificate, Path key) throws IOException {
+        Path version = Files.createTempDirectory(folder, "version");
+        Files.copy(certificate, version.resolve("tls.crt"));
+        Files.copy(key, version.resolve("tls.key"));
+        Path link = Files.createSymbolicLink(folder.resolve("next"), version);
+        Files.move(link, folder.resolve("secret"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Test
+    void takes_a_renewed_certificate_under_an_open_connection_and_not_a_broken_one() throws IOException {
+        Pair old = pair;
+        Pair renewed = authority.issue("renewed", "rsa:2048");
+        mount(old.certificate(), old.key());
+        pair = new Pair(folder.resolve("secret/tls.crt"), folder.resolve("secret/tls.key"));
+        int adminPort = PeerServer.freePort();
+        Secured node = start(Program.NODE, "--admin-port", Integer.toString(adminPort));
+        SSLSocketFactory sockets = authority.sockets(old);
+        try (Wire open = new Wire(sockets.createSocket(), node.tlsPort)) {
+            assertThat(open.say("PING")).isEqualTo("PONG");
+
+            mount(renewed.certificate(), old.key());
+            node.server.awaitLog("the old ones stay in force");
+            assertThat(shownBy(node, sockets).getSubjectX500Principal()).hasToString("CN=node");
+            mount(renewed.certificate(), renewed.key());
+            node.server.awaitInfo("tls_certificate_sha256", renewed.fingerprint());
+
+            X509Certificate shown = shownBy(node, sockets);
+            long expiry = shown.getNotAfter().toInstant().getEpochSecond();
+            assertThat(shown.getSubjectX500Principal()).hasToString("CN=renewed");
+            assertThat(open.say("INFO", "server")).contains("tls_certificate_expiry:" + expiry);
+            await(() -> metric(adminPort, "rrs_node_tls_certificate_expiry_timestamp_seconds") == expiry);
+        }
+    }
+
+    private static X509Certificate shownBy(Secured node, SSLSocketFactory sockets) throws IOException {
+        try (SSLSocket socket = (SSLSocket) sockets.createSocket("127.0.0.1", node.tlsPort)) {
+            return (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        }
+    }
+
+    private static long metric(int port, String name) throws IOException {
+        try (var in = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name + " "))
+                    .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length())))
+                    .sum();
+        }
+    }
+
+    @Test
+    void sentinels_without_a_plain_port_find_each_other_over_the_master() throws IOException {
+        Secured master = start(Program.REDIS);
+        List<Integer> ports = List.of(PeerServer.freePort(), PeerServer.freePort());
+        for (int port : ports) {
+            Path file = Files.writeString(
+                    folder.resolve(port + ".conf"), "sentinel monitor m 127.0.0.1 " + master.tlsPort + " 2\n");
+            started.add(NodeProcess.serving(Wish.in(folder, directives(port, "--port", "0", "--sentinel"))
+                    .withConfigFile(file)));
+        }
+
+        await(() -> redisCli(ports.getFirst(), "SENTINEL", "SENTINELS", "m")
+                .matches("(?s).*\nport\n" + ports.getLast() + "\n.*\nflags\nsentinel\n.*"));
+    }
+
+    @Test
+    void a_node_loads_nothing_of_tls_until_it_is_turned_on() throws IOException {
+        Path classes = folder.resolve("classes.log");
+        started.add(NodeProcess.serving(Wish.in(folder).withJvmOptions("-Xlog:class+init:file=" + classes)));
+        Secured node = new Secured(started.getLast(), PeerServer.freePort());
+        assertThat(node.say("INFO")).doesNotContain("tls_");
+        assertThat(Files.readAllLines(classes))
+                .anyMatch(line -> line.contains("ClientSession"))
+                .noneMatch(line -> line.matches(".*Initializing '\\S*/(ssl|tls)/.*"));
+
+        List<String> words = new ArrayList<>(List.of("CONFIG", "SET"));
+        List.of(directives(node.tlsPort)).forEach(word -> words.add(word.replaceFirst("^--", "")));
+
+        assertThat(node.say(words.toArray(String[]::new))).isEqualTo("OK");
+        assertThat(redisCli(node.tlsPort, "PING")).isEqualTo("PONG");
+    }
+}
