@@ -25,7 +25,7 @@ public record KnownCommand(int number, String name, Set<Category> categories, Li
     }
 
     /// @param index counts the keys of the request
-    KeyAccess access(int index, Request request) {
+    public KeyAccess access(int index, Request request) {
         KeyAccess chosen = accessByOptions(request);
         if (chosen != null) {
             return chosen;

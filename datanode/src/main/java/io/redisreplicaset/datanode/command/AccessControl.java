@@ -4,6 +4,9 @@ import io.redisreplicaset.datanode.acl.AclLog;
 import io.redisreplicaset.datanode.acl.Denial;
 import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
+import io.redisreplicaset.datanode.acl.KeyAccess;
+import io.redisreplicaset.datanode.acl.KnownCommand;
+import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.acl.Users;
 import io.redisreplicaset.datanode.config.Directives;
@@ -159,6 +162,16 @@ public final class AccessControl {
     public boolean readsEveryKey(Invocation in) {
         User user = in.client().user();
         return user.mayDoAll() || user.readsEveryKey(in.spec().name(), in.request(), keysAt(in.spec(), in.request()));
+    }
+
+    /// Where a request names the keys that it may change, as opposed to those that it only reads.
+    public static int[] changedKeysAt(CommandSpec spec, Request request) {
+        KnownCommand known = KnownCommands.named(spec.name());
+        int[] keys = keysAt(spec, request);
+        return IntStream.range(0, keys.length)
+                .filter(index -> known == null || known.access(index, request) != KeyAccess.READ)
+                .map(index -> keys[index])
+                .toArray();
     }
 
     private static int[] keysAt(CommandSpec spec, Request request) {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyLookup;
@@ -43,6 +44,7 @@ final class Expiry implements KeyLookup, InfoSource {
     private final Keyspace keyspace;
     private final OwnDeletions deletions;
     private final Propagation propagation;
+    private final Journal journal;
     private final NodeStats stats;
     private final KeyspaceEvents events;
     private final BooleanSupplier leavesData;
@@ -65,6 +67,7 @@ final class Expiry implements KeyLookup, InfoSource {
         this.keyspace = core.keyspace();
         this.deletions = new OwnDeletions(core);
         this.propagation = core.propagation();
+        this.journal = core.journal();
         this.stats = core.stats();
         this.events = core.events();
         this.leavesData = leavesData;
@@ -103,17 +106,25 @@ final class Expiry implements KeyLookup, InfoSource {
 
     @Override
     public @Nullable StoredKey write(Invocation in, byte[] key, int offset, int length) {
-        return living(in, in.database().find(key, offset, length), FIELDS_A_LOOKUP);
+        StoredKey found = in.database().find(key, offset, length);
+        boolean isOver =
+                found != null && found.isExpired(in.nowMillis()) && !in.client().isUpstream();
+        if (found != null && isOver && leavesData.getAsBoolean()) {
+            // What a writable replica's client writes begins anew, and does not inherit the end of what was there.
+            delete(in.database(), found);
+            return null;
+        }
+        return living(in, found, FIELDS_A_LOOKUP);
     }
 
     /// A client of a writable replica has changed data: no master will delete these keys when their time is over.
     void writtenHere(Invocation in) {
-        in.spec().findKeys(in.request(), keyIndex -> {
+        for (int keyIndex : AccessControl.changedKeysAt(in.spec(), in.request())) {
             StoredKey key = in.database().find(in.bytes(keyIndex));
             if (key != null) {
                 in.database().expireLocally(key);
             }
-        });
+        }
     }
 
     private @Nullable StoredKey living(Invocation in, @Nullable StoredKey found, int mostFields) {
@@ -129,11 +140,14 @@ final class Expiry implements KeyLookup, InfoSource {
         return found.hasFieldTimes() && !hasLivingFields(in, found, mostFields) ? null : found;
     }
 
-    /// A write always deletes what is over, also on a writable replica, and where writes have closed in the middle of
-    /// a script: replicas and the replay of the append-only file hide nothing, and would find what was only hidden.
+    /// A write that replicas or the append-only file will repeat deletes what is over, also on a writable replica, and
+    /// where writes have closed in the middle of a script: whoever repeats it would find what was only hidden here.
     /// A read leaves a key to the sweep where its request has gathered enough.
     private boolean deletesFor(Invocation in) {
-        return in.spec().has(CommandFlag.WRITE) || (!leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0);
+        if (in.spec().has(CommandFlag.WRITE)) {
+            return !leavesData.getAsBoolean() || propagation.isOpen() || journal.takesChanges();
+        }
+        return !leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0;
     }
 
     /// A hash whose fields are all over is none.

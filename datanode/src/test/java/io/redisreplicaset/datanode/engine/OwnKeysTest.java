@@ -97,9 +97,23 @@ final class OwnKeysTest {
         assertThat(node.stored(0)).isZero();
     }
 
-    /// The append-only file has the command as it came, and its replay hides no key.
     @Test
-    void a_key_that_is_over_is_deleted_by_a_write_that_only_reads_it() {
+    void a_key_of_the_master_that_a_write_has_only_read_stays_for_the_master_to_renew() {
+        node.fromUpstream("SADD", "theirs", "a");
+        node.fromUpstream("PEXPIRE", "theirs", "100");
+        assertThat(client.send("SUNIONSTORE all theirs")).isEqualTo(":1");
+        node.pass(101);
+        assertThat(client.send("SUNIONSTORE all theirs")).isEqualTo(":0");
+
+        node.fromUpstream("PERSIST", "theirs");
+
+        assertThat(client.send("SCARD theirs")).isEqualTo(":1");
+    }
+
+    /// The file has the command as it came, and its replay hides no key.
+    @Test
+    void with_an_append_only_file_a_write_deletes_the_key_that_it_passes_over() {
+        node.core.journal().on(true);
         node.fromUpstream("SET", "theirs", "v", "PX", "100");
         node.clock.advanceMillis(101);
 
