@@ -93,7 +93,8 @@ final class Admin implements EnginePart {
     private NodeView look() {
         Optional<MembershipStatus> status = membership.map(Membership::member).flatMap(SetMember::status);
         long replicas = core.clients().all().stream().filter(Client::isReplica).count();
-        return new NodeView(service(status), member(status), keys(), traffic(replicas), replication(replicas), core.certificates());
+        return new NodeView(
+                service(status), member(status), keys(), traffic(replicas), replication(replicas), core.certificates());
     }
 
     private NodeView.Service service(Optional<MembershipStatus> status) {

@@ -101,7 +101,8 @@ final class DataNode {
         log = LogWriter.open(settings, line.sentinel().isPresent());
         line.warnings().forEach(log::warning);
         SystemClock clock = new SystemClock();
-        loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
+        loop = new OwnerLoop(
+                TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
         exit = new Exit(loop);
         PooledByteBufAllocator allocator = PooledByteBufAllocator.DEFAULT;
         SystemMemory.fit(settings, log);
@@ -135,8 +136,8 @@ final class DataNode {
         TransferLinks transfers = new TransferLinks(loop);
         List<EnginePart> parts =
                 new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
-        List<InfoSource> info = new ArrayList<>(
-                List.of(new ServerLines(loop.kind(), line.file()), tls, snapshots, aof, replication, transfers, shutdown));
+        List<InfoSource> info = new ArrayList<>(List.of(
+                new ServerLines(loop.kind(), line.file()), tls, snapshots, aof, replication, transfers, shutdown));
         membership.ifPresent(present -> {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));

@@ -6,7 +6,13 @@ import io.redisreplicaset.datanode.engine.Certificates;
 ///
 /// [Admin] makes it and answers probes from it, and [NodeMetrics] reads the rest. INFO, ROLE and REPLICASET need no
 /// copy: they run on the owner's thread.
-record NodeView(Service service, Member member, Keys keys, Traffic traffic, Replication replication, Certificates certificates) {
+record NodeView(
+        Service service,
+        Member member,
+        Keys keys,
+        Traffic traffic,
+        Replication replication,
+        Certificates certificates) {
     /// Whether clients may be sent here.
     ///
     /// @param role `master`, `replica`, or a set's word for a node that is neither

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.MemoryShares;
@@ -22,6 +23,8 @@ final class SystemMemory implements EnginePart {
     /// What such a reservation needs however few the data are: a span for each size of piece, the holes that are
     /// tolerated, and the free room that a command must find before it runs.
     private static final long ARENA_SPARE_BYTES = 32L << 20;
+
+    private static final long TLS_CLIENT_BYTES = 10 * 1024;
 
     /// In less, the smallest heap, the smallest buffers and the JVM leave nothing for data.
     private static final long LEAST_SYSTEM_MIB = 200;
@@ -65,6 +68,22 @@ final class SystemMemory implements EnginePart {
                     + ": larger values need more heap (-Xmx) and buffers (-XX:MaxDirectMemorySize)");
             settings.set(Directives.PROTO_MAX_BULK_BYTES, shares.valueBytes());
         }
+        fitClients(settings, log);
+    }
+
+    /// Lowers `maxclients` to what the heap holds, as Redis does for its descriptors.
+    static void fitClients(Settings settings, NodeLog log) {
+        long most = mostClients(settings);
+        if (settings.whole(Directives.MAX_CLIENTS) > most) {
+            log.notice("maxclients is " + most + ": more connections with TLS need more heap (-Xmx)");
+            settings.set(Directives.MAX_CLIENTS, most);
+        }
+    }
+
+    /// A connection with TLS takes five times the heap of a plain one: all of them together may take a quarter.
+    static long mostClients(Settings settings) {
+        boolean takesTls = settings.whole(Directives.TLS_PORT) != 0 || SetTls.of(settings) != SetTls.NO;
+        return takesTls ? Runtime.getRuntime().maxMemory() / 4 / TLS_CLIENT_BYTES : Long.MAX_VALUE;
     }
 
     /// A node that starts in too little memory would be killed for it later, when it holds data.

@@ -51,6 +51,14 @@ final class TlsService implements InfoSource {
         config.onChange(Directives.TLS_PORT, () -> {
             reload();
             listeners.follow(core.settings(), "Unable to listen on this port. Check server logs.");
+            SystemMemory.fitClients(core.settings(), core.log());
+        });
+        config.onChange(Directives.MAX_CLIENTS, () -> {
+            long most = SystemMemory.mostClients(core.settings());
+            long wanted = core.settings().whole(Directives.MAX_CLIENTS);
+            if (wanted > most) {
+                throw new ConfigException("the heap holds at most " + most + " connections with TLS, got " + wanted);
+            }
         });
     }
 
@@ -113,7 +121,18 @@ final class TlsService implements InfoSource {
                 .scheduleWithFixedDelay(() -> look(first), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    /// The executor would swallow a fault, and never look again.
     private void look(Renewal files) {
+        try {
+            renew(files);
+        } catch (RuntimeException fault) {
+            loop.tasks().execute(() -> {
+                throw fault;
+            });
+        }
+    }
+
+    private void renew(Renewal files) {
         switch (isWanted ? files.look() : new Renewal.Finding.Nothing()) {
             case Renewal.Finding.Nothing _ -> {}
             case Renewal.Finding.Renewed _ -> loop.tasks().execute(this::publish);

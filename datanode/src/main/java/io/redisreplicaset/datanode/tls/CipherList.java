@@ -6,8 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// A choice of ciphers in OpenSSL's notation (its manual page `openssl-ciphers`), made among those of the JDK. As there,
-/// a word that names none of them chooses nothing.
+/// A choice of ciphers in OpenSSL's notation (its manual page `openssl-ciphers`), made among those of the JDK. As
+/// there, a word that names none of them chooses nothing.
 final class CipherList {
     private CipherList() {}
 
@@ -49,7 +49,9 @@ final class CipherList {
     }
 
     private static List<String> words(String text) {
-        return Arrays.stream(text.split("[:, ]")).filter(word -> !word.isEmpty()).toList();
+        return Arrays.stream(text.split("[:, ]"))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     private static boolean isOfTls13(String suite) {

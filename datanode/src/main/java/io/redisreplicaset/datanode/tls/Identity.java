@@ -33,7 +33,8 @@ final class Identity extends X509ExtendedKeyManager {
                     chain,
                     PrivateKeys.read(
                             files.text(keyFile), password, chain.getFirst().getPublicKey()));
-        } catch (GeneralSecurityException refused) {
+        } catch (GeneralSecurityException | RuntimeException refused) {
+            // The JDK finds some damage only when it computes with the key, and throws what it likes then.
             throw files.refusal(keyFile, PlainReason.of(refused));
         }
     }

@@ -151,8 +151,7 @@ public final class TlsContext {
     private SSLEngine engine(SSLContext context, boolean isClient) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(isClient);
-        SSLParameters parameters =
-                new SSLParameters(ciphers.toArray(String[]::new), protocols.toArray(String[]::new));
+        SSLParameters parameters = new SSLParameters(ciphers.toArray(String[]::new), protocols.toArray(String[]::new));
         parameters.setUseCipherSuitesOrder(options.get(Directives.TLS_PREFER_SERVER_CIPHERS));
         engine.setSSLParameters(parameters);
         return engine;

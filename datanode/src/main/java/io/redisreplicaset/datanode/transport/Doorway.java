@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.transport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 /// A connection to a port that takes TLS, until its session may hear of it. Then this handler leaves the pipeline.
 ///
 /// ```
-///   SILENT --the first byte begins a handshake--> SHAKING --done--> the session
-///      |                                             '--failed, or too slow--> closed
+///   SILENT --the first byte begins a handshake--> WAITING --its turn--> SHAKING --done--> the session
+///      |                                             '---------------------'--failed, or too slow--> closed
 ///      '--another byte, or none in time--> as `plain` says
 /// ```
 /// No request begins with that byte, which is a control character.
-final class Doorway extends ChannelInboundHandlerAdapter {
+final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQueue.Newcomer {
     private static final byte HANDSHAKE_RECORD = 22;
+
+    /// How long a handshake may keep its place while others wait for one.
+    private static final int CROWDED_SECONDS = 3;
 
     /// What becomes of a connection without TLS.
     enum Plain {
@@ -35,6 +39,7 @@ final class Doorway extends ChannelInboundHandlerAdapter {
 
     private enum State {
         SILENT,
+        WAITING,
         SHAKING,
         OVER
     }
@@ -44,7 +49,14 @@ final class Doorway extends ChannelInboundHandlerAdapter {
 
     private State state = State.SILENT;
     private @Nullable ChannelHandlerContext context;
-    private @Nullable Future<?> deadline;
+    private @Nullable Future<?> clock;
+    private int seconds;
+    private int shakingSeconds;
+
+    /// What has come of the handshake before its turn.
+    private ByteBuf hello = Unpooled.EMPTY_BUFFER;
+
+    private boolean readsByItself;
 
     Doorway(Handshakes handshakes, Plain plain) {
         this.handshakes = handshakes;
@@ -57,7 +69,7 @@ final class Doorway extends ChannelInboundHandlerAdapter {
         switch (state) {
             case SILENT -> begin(ctx);
             case SHAKING -> enter(ctx);
-            case OVER -> {}
+            case WAITING, OVER -> {}
         }
     }
 
@@ -65,33 +77,63 @@ final class Doorway extends ChannelInboundHandlerAdapter {
         context = ctx;
         // A channel remembers its addresses, which the log may want when the socket is closed.
         Addresses _ = Addresses.of(ctx.channel());
-        deadline = ctx.executor()
-                .schedule(
-                        () -> giveUp("no handshake within " + Handshakes.DEADLINE_SECONDS + " seconds"),
-                        Handshakes.DEADLINE_SECONDS,
-                        TimeUnit.SECONDS);
-        handshakes.came(this);
+        readsByItself = ctx.channel().config().isAutoRead();
+        clock = ctx.executor().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        handshakes.queue().came(this);
         ChannelFuture _ = ctx.channel().closeFuture().addListener(_ -> leave());
         ctx.read();
+    }
+
+    private void tick() {
+        if (++seconds >= Handshakes.DEADLINE_SECONDS) {
+            giveUp("no handshake within " + Handshakes.DEADLINE_SECONDS + " seconds");
+        } else if (state == State.SHAKING
+                && ++shakingSeconds > CROWDED_SECONDS
+                && handshakes.queue().somebodyWaits()) {
+            giveUp("no handshake within " + CROWDED_SECONDS + " seconds, while others wait for theirs");
+        }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (state != State.SILENT || !bytes.isReadable()) {
+        if (state == State.OVER || !bytes.isReadable()) {
             bytes.release();
-        } else if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
-            state = State.SHAKING;
-            handshakes.secureAccepted(ctx.channel());
-            ctx.pipeline().fireChannelRead(bytes);
+        } else if (state == State.WAITING || bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
+            await(ctx, bytes);
         } else if (plain == Plain.SERVED) {
             enter(ctx);
-            // A client that waits for a master keeps these bytes, and must not keep the loop's whole buffer with them.
-            ctx.fireChannelRead(ctx.channel().config().isAutoRead() ? bytes : TlsIntake.ownCopy(ctx, bytes));
+            handshakes.deliver(ctx, bytes, readsByItself);
         } else {
             bytes.release();
             turnAway(ctx, "the client does not speak TLS");
         }
+    }
+
+    private void await(ChannelHandlerContext ctx, ByteBuf bytes) {
+        state = State.WAITING;
+        if (!handshakes.room().hasRoomFor(hello, bytes)) {
+            bytes.release();
+            turnAway(ctx, Handshakes.NO_ROOM);
+            return;
+        }
+        hello = handshakes.room().join(hello, bytes);
+        ctx.channel().config().setAutoRead(false);
+        handshakes.queue().wantsHandshake(this);
+    }
+
+    @Override
+    public void shakeHands() {
+        ChannelHandlerContext ctx = Objects.requireNonNull(context);
+        ctx.executor().execute(() -> {
+            if (state == State.WAITING) {
+                state = State.SHAKING;
+                ByteBuf first = hello;
+                hello = Unpooled.EMPTY_BUFFER;
+                handshakes.secureAccepted(ctx.channel(), readsByItself);
+                ctx.pipeline().fireChannelRead(first).fireChannelReadComplete();
+            }
+        });
     }
 
     @Override
@@ -101,8 +143,8 @@ final class Doorway extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Waits no longer; any thread may call it.
-    void giveUp(String why) {
+    @Override
+    public void giveUp(String why) {
         ChannelHandlerContext ctx = Objects.requireNonNull(context);
         ctx.executor().execute(() -> {
             if (state == State.SILENT && plain == Plain.SERVED) {
@@ -133,9 +175,11 @@ final class Doorway extends ChannelInboundHandlerAdapter {
 
     private void leave() {
         state = State.OVER;
-        handshakes.left(this);
-        if (deadline != null) {
-            deadline.cancel(false);
+        handshakes.queue().left(this);
+        hello.release();
+        hello = Unpooled.EMPTY_BUFFER;
+        if (clock != null) {
+            clock.cancel(false);
         }
     }
 

@@ -1,12 +1,14 @@
 package io.redisreplicaset.datanode.transport;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.tls.TlsContext;
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -22,10 +24,14 @@ import javax.net.ssl.SSLEngine;
 final class Handshakes {
     static final long DEADLINE_SECONDS = 10;
 
-    /// A handshake takes up to 64 KiB of the heap, and all of them together a quarter of it.
-    private static final long MOST_UNFINISHED =
-            Math.clamp(Runtime.getRuntime().maxMemory() / (256 * 1024), 128, 16_384);
+    static final String NO_ROOM = "records that have not arrived whole take all the memory that there is for them";
 
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /// One that waits takes some 3 KiB of the heap.
+    private static final int MOST_NEWCOMERS = Math.clamp(HEAP_BYTES / (32 * 1024), 1024, 16_384);
+
+    private static final int MOST_SHAKING = 128;
     private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Supplier<TlsContext> context;
@@ -38,8 +44,8 @@ final class Handshakes {
     /// The node's own links do not queue behind clients.
     private final ThreadPoolExecutor ofLinks = threads("tls-link", 1);
 
-    /// The oldest first.
-    private final SequencedSet<Doorway> unfinished = new LinkedHashSet<>();
+    private final HandshakeQueue queue = new HandshakeQueue(MOST_NEWCOMERS, MOST_SHAKING);
+    private final RecordRoom room = new RecordRoom(HEAP_BYTES / 8);
 
     private long nextWarningNanos = System.nanoTime();
 
@@ -53,32 +59,51 @@ final class Handshakes {
                 count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DefaultThreadFactory(name, true));
     }
 
-    void secureAccepted(Channel accepted) {
-        secure(accepted, context.get().serverEngine(), ofClients);
+    /// @param readsByItself whether the connection is read behind the handshake without being asked
+    void secureAccepted(Channel accepted, boolean readsByItself) {
+        secure(accepted, context.get().serverEngine(), ofClients, readsByItself);
     }
 
     void secureLink(Channel link) {
-        secure(link, context.get().clientEngine(), ofLinks);
+        secure(link, context.get().clientEngine(), ofLinks, true);
     }
 
-    private void secure(Channel channel, SSLEngine engine, ThreadPoolExecutor threads) {
+    private void secure(Channel channel, SSLEngine engine, ThreadPoolExecutor threads, boolean readsByItself) {
         TlsIntake intake = new TlsIntake(threads);
         SslHandler tls = new SslHandler(engine, intake::compute);
+        boolean isLink = engine.getUseClientMode();
         // An accepted connection has its deadline from the doorway.
-        tls.setHandshakeTimeout(engine.getUseClientMode() ? DEADLINE_SECONDS : 0, TimeUnit.SECONDS);
-        channel.pipeline().addFirst(intake, tls, new TlsGate(this, intake, engine));
+        tls.setHandshakeTimeout(isLink ? DEADLINE_SECONDS : 0, TimeUnit.SECONDS);
+        tls.setCumulator((_, kept, arrived) -> {
+            if (!isLink && !room.hasRoomFor(kept, arrived)) {
+                arrived.release();
+                throw new DecoderException(NO_ROOM);
+            }
+            return room.join(kept, arrived);
+        });
+        channel.pipeline().addFirst(intake, tls, new TlsGate(this, intake, engine, readsByItself));
     }
 
-    /// Where there are too many the oldest makes room, so that those who never finish can't lock others out.
-    synchronized void came(Doorway connection) {
-        unfinished.add(connection);
-        if (unfinished.size() > MOST_UNFINISHED) {
-            unfinished.removeFirst().giveUp("more than " + MOST_UNFINISHED + " handshakes are under way");
+    /// Gives a session what was read. A client on the port of the master is not read while it waits, except for what
+    /// comes with its first bytes or its handshake; that is kept meanwhile, and so it counts in the room.
+    void deliver(ChannelHandlerContext ctx, ByteBuf bytes, boolean readsByItself) {
+        if (readsByItself || ctx.channel().config().isAutoRead()) {
+            ctx.fireChannelRead(bytes);
+        } else if (room.hasRoomFor(Unpooled.EMPTY_BUFFER, bytes)) {
+            ctx.fireChannelRead(room.join(Unpooled.EMPTY_BUFFER, bytes));
+        } else {
+            bytes.release();
+            failed(ctx.channel(), NO_ROOM);
+            ChannelActions.close(ctx.channel());
         }
     }
 
-    synchronized void left(Doorway connection) {
-        unfinished.remove(connection);
+    HandshakeQueue queue() {
+        return queue;
+    }
+
+    RecordRoom room() {
+        return room;
     }
 
     /// Anybody can make handshakes fail, so most failures are told at the level `verbose` only.

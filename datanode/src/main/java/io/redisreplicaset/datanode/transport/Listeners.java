@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The sockets that clients connect to: `bind`, `port`, `tls-port`, `replicaset-master-port`, `replicaset-sentinel-port`,
-/// `unixsocket`.
+/// The sockets that clients connect to: `bind`, `port`, `tls-port`, `replicaset-master-port`,
+/// `replicaset-sentinel-port`, `unixsocket`.
 public final class Listeners {
     /// Left to itself, the epoll transport takes one.
     private static final int ACCEPTS_A_TURN = 128;
@@ -201,7 +201,8 @@ public final class Listeners {
                     protected void initChannel(Channel channel) {
                         SocketOptions.tune(channel, settings);
                         if (tls.isPresent()) {
-                            channel.pipeline().addLast(new Doorway(owner.encryption().handshakes(), tls.get()));
+                            channel.pipeline()
+                                    .addLast(new Doorway(owner.encryption().handshakes(), tls.get()));
                         }
                         attach(channel, session.get());
                     }

@@ -63,7 +63,12 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     }
 
     /// @param announcement the `REPLICASET CLIENT` that asks for the client
-    MasterLink(OwnerLoop owner, List<String> announcement, SetPassword password, MasterRoute.There master, Listener listener) {
+    MasterLink(
+            OwnerLoop owner,
+            List<String> announcement,
+            SetPassword password,
+            MasterRoute.There master,
+            Listener listener) {
         this.owner = owner;
         this.announcement = announcement;
         this.password = password;

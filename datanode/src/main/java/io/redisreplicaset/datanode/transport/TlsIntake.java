@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.transport;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -13,7 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /// Between the socket and Netty's TLS handler, which keeps all that it is given while a step of the handshake is
-/// computed elsewhere. So nothing is read meanwhile, and the end of the input is told behind that step.
+/// computed elsewhere. So nothing is read meanwhile. The end of the input or of the connection is told behind that
+/// step, which holds the lock of the engine: the loop must not wait for it.
 final class TlsIntake extends ChannelDuplexHandler {
     private final ThreadPoolExecutor threads;
 
@@ -22,6 +22,7 @@ final class TlsIntake extends ChannelDuplexHandler {
     private int stepsUnderWay;
     private boolean owesRead;
     private boolean owesEndOfInput;
+    private boolean owesInactive;
 
     TlsIntake(ThreadPoolExecutor threads) {
         this.threads = threads;
@@ -45,11 +46,17 @@ final class TlsIntake extends ChannelDuplexHandler {
         threads.execute(task);
     }
 
+    boolean isComputing() {
+        return stepsUnderWay > 0;
+    }
+
     private void computed(ChannelHandlerContext ctx) {
-        if (--stepsUnderWay > 0 || !ctx.channel().isActive()) {
+        if (--stepsUnderWay > 0) {
             return;
         }
-        if (owesEndOfInput) {
+        if (owesInactive) {
+            ctx.fireChannelInactive();
+        } else if (owesEndOfInput) {
             owesEndOfInput = false;
             ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         } else if (owesRead) {
@@ -60,32 +67,10 @@ final class TlsIntake extends ChannelDuplexHandler {
 
     @Override
     public void read(ChannelHandlerContext ctx) {
-        if (stepsUnderWay > 0) {
+        if (isComputing()) {
             owesRead = true;
         } else if (!(ctx.channel() instanceof DuplexChannel socket && socket.isInputShutdown())) {
             ctx.read();
-        }
-    }
-
-    /// Half a record is kept until the rest comes, and must not keep the loop's whole buffer with it.
-    @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        ByteBuf copy;
-        try {
-            copy = ownCopy(ctx, (ByteBuf) message);
-        } catch (OutOfMemoryError _) {
-            closeNow(); // the buffers are full of what others are sent
-            return;
-        }
-        ctx.fireChannelRead(copy);
-    }
-
-    /// Releases the original.
-    static ByteBuf ownCopy(ChannelHandlerContext ctx, ByteBuf shared) {
-        try {
-            return ctx.alloc().directBuffer(shared.readableBytes()).writeBytes(shared);
-        } finally {
-            shared.release();
         }
     }
 
@@ -97,7 +82,7 @@ final class TlsIntake extends ChannelDuplexHandler {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof ChannelInputShutdownEvent && stepsUnderWay > 0) {
+        if (event instanceof ChannelInputShutdownEvent && isComputing()) {
             owesEndOfInput = true;
         } else {
             ctx.fireUserEventTriggered(event);
@@ -105,15 +90,18 @@ final class TlsIntake extends ChannelDuplexHandler {
     }
 
     /// Closes the socket, whatever the TLS handler still waits for.
-    void closeNow() {
-        ChannelActions.close(Objects.requireNonNull(context));
+    void closeNow(ChannelPromise promise) {
+        ChannelFuture _ = Objects.requireNonNull(context).close(promise);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        if (stepsUnderWay > 0) {
-            threads.remove(lastStep);
+        if (isComputing() && threads.remove(lastStep)) {
+            stepsUnderWay--;
         }
-        ctx.fireChannelInactive();
+        owesInactive = isComputing();
+        if (!owesInactive) {
+            ctx.fireChannelInactive();
+        }
     }
 }

@@ -13,6 +13,7 @@
 /// | [Listeners], `ProtectedMode` | the sockets that clients connect to; who may, where there is no password |
 /// | [Encryption], `Handshakes` | which connections have TLS; how it begins, and what that may cost |
 /// | `Doorway` | a connection to a port with TLS, until it is known what it speaks and the handshake is done |
+/// | `HandshakeQueue`, `RecordRoom` | whose handshake is next; the memory for what can't be decrypted yet |
 /// | `TlsIntake`, `TlsGate` | the socket's side of Netty's TLS handler; the session's side |
 /// | `ClientSession`, `OutputGuard` | one client's connection; what a client that does not read may cost |
 /// | `PendingInput` | what a client has sent that has not run yet |

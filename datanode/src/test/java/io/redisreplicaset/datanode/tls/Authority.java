@@ -28,7 +28,10 @@ public record Authority(Pair own) {
         /// As OpenSSL computes it.
         public String fingerprint() {
             String line = openssl("x509 -noout -fingerprint -sha256 -in", certificate);
-            return line.substring(line.indexOf('=') + 1).strip().replace(":", "").toLowerCase(Locale.ROOT);
+            return line.substring(line.indexOf('=') + 1)
+                    .strip()
+                    .replace(":", "")
+                    .toLowerCase(Locale.ROOT);
         }
     }
 

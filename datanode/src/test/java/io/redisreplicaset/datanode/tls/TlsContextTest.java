@@ -100,8 +100,8 @@ final class TlsContextTest {
     void trusts_all_of_a_bundle_and_the_hashed_files_of_a_folder() throws IOException, ConfigException {
         Pair second = Authority.in(folder, "second").own();
         Pair third = Authority.in(folder, "third").own();
-        String both = Files.readString(authority.own().certificate()) + "# a note\n"
-                + Files.readString(second.certificate());
+        String both =
+                Files.readString(authority.own().certificate()) + "# a note\n" + Files.readString(second.certificate());
         settings.set(Directives.TLS_CA_CERT_FILE, Files.writeString(folder.resolve("bundle"), both) + "");
         Files.createSymbolicLink(folder.resolve("0123abcd.0"), third.certificate());
         settings.set(Directives.TLS_CA_CERT_DIR, folder.toString());

@@ -66,7 +66,8 @@ final class SetTlsIT {
         int sentinelPort = PeerServer.freePort();
         List<String> all = new ArrayList<>(authority.directives(pair));
         all.addAll(List.of("--replicaset-id", SET, "--replicaset-name", name, "--replicaset-tls", mode));
-        all.addAll(List.of("--replicaset-master-port", masterPort + "", "--replicaset-sentinel-port", sentinelPort + ""));
+        all.addAll(
+                List.of("--replicaset-master-port", masterPort + "", "--replicaset-sentinel-port", sentinelPort + ""));
         all.addAll(List.of("--repl-diskless-sync-delay", "0", "--replicaset-isolation", "keep-writing"));
         all.addAll(List.of(more));
         NodeProcess process =

@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import io.redisreplicaset.datanode.tls.Authority;
 import io.redisreplicaset.datanode.tls.Authority.Pair;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,8 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -73,13 +72,13 @@ final class TlsIT {
     }
 
     private static String ping(int port, SSLSocketFactory sockets) {
-        try (Jedis jedis = new Jedis(
-                new HostAndPort("127.0.0.1", port),
-                DefaultJedisClientConfig.builder()
-                        .ssl(true)
-                        .sslSocketFactory(sockets)
-                        .timeoutMillis((int) Server.PATIENCE.toMillis())
-                        .build())) {
+        try (Jedis jedis = new Jedis(() -> {
+            try {
+                return sockets.createSocket("127.0.0.1", port);
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        })) {
             return jedis.ping();
         }
     }
@@ -117,6 +116,25 @@ final class TlsIT {
             assertThat(half.isClosedWithin(Server.PATIENCE)).isTrue();
         }
         assertThat(node.server.log()).contains("tls-key-file /nowhere: No such file or directory");
+    }
+
+    @Test
+    void a_small_heap_lowers_maxclients_and_stalled_handshakes_give_way() throws IOException {
+        int port = PeerServer.freePort();
+        started.add(NodeProcess.serving(Wish.in(folder, directives(port)).withJvmOptions("-Xmx48m")));
+        Secured node = new Secured(started.getLast(), port);
+        node.say("CONFIG", "SET", "loglevel", "verbose");
+        List<Wire> stalled = new ArrayList<>();
+        for (int i = 0; i < 150; i++) {
+            stalled.add(new Wire(port).sendBytes(new byte[] {22, 3, 1, 2, 0, 1}));
+        }
+
+        node.server.awaitLog("while others wait for theirs");
+
+        assertThat(redisCli(port, "PING")).isEqualTo("PONG");
+        stalled.forEach(Wire::close);
+        assertThat(Integer.parseInt(node.server.info("maxclients"))).isBetween(1000, 1300);
+        assertThat(node.say("CONFIG", "SET", "maxclients", "2000")).endsWith("connections with TLS, got 2000");
     }
 
     @Test
@@ -195,7 +213,8 @@ final class TlsIT {
     }
 
     private static long metric(int port, String name) throws IOException {
-        try (var in = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+        try (var in =
+                URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(name + " "))
