@@ -102,7 +102,8 @@ final class DataNode {
         log = LogWriter.open(settings, line.sentinel().isPresent());
         line.warnings().forEach(log::warning);
         SystemClock clock = new SystemClock();
-        loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
+        loop = new OwnerLoop(
+                TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
         exit = new Exit(loop);
         systemd = Systemd.of(settings);
         PooledByteBufAllocator allocator = PooledByteBufAllocator.DEFAULT;
