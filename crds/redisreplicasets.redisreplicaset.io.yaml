@@ -1035,6 +1035,54 @@ spec:
                 maximum: 3600
                 minimum: 1
                 type: integer
+              tls:
+                description: "TLS for clients, between the nodes and from the operator; {} is enough. A running set gets it, or loses it, by three rolling updates. Certificates change without a restart."
+                properties:
+                  allowPlain:
+                    default: false
+                    description: "When true the same ports take clients without TLS too, for a migration. Nodes and operator use TLS all the same. A change is a rolling update."
+                    type: boolean
+                  caSecretName:
+                    description: "A Secret whose ca.crt is trusted as well: the CA of clients, or that of secretName where that Secret has no ca.crt."
+                    maxLength: 253
+                    type: string
+                  clientAuth:
+                    default: None
+                    description: "Whether a TLS client must show a certificate of a trusted CA, besides its password. Optional checks one that is shown. A change is a rolling update."
+                    enum:
+                    - None
+                    - Optional
+                    - Required
+                    type: string
+                  dnsNames:
+                    description: "Further names in the operator's certificate, such as that of a load balancer. Those of the Services and pods are always in it."
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  secretName:
+                    description: "A Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager writes it. Default: the operator makes a CA and a certificate, and renews both."
+                    maxLength: 253
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .secretName
+                  message: is the name of a Secret
+                  rule: "!has(self.secretName) || self.secretName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                - fieldPath: .caSecretName
+                  message: is the name of a Secret
+                  rule: "!has(self.caSecretName) || self.caSecretName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')"
+                - fieldPath: .clientAuth
+                  message: "needs secretName or caSecretName: the operator's CA signs no certificates of clients"
+                  rule: self.clientAuth == 'None' || has(self.secretName) || has(self.caSecretName)
+                - fieldPath: .dnsNames
+                  message: every entry is a DNS name in lower case
+                  rule: "!has(self.dnsNames) || self.dnsNames.all(n, n.matches('^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                - fieldPath: .dnsNames
+                  message: "is for the operator's certificate, and not for that of secretName"
+                  rule: '!has(self.dnsNames) || size(self.dnsNames) == 0 || !has(self.secretName)'
               tolerations:
                 description: "Taints that the data nodes put up with, as in a pod."
                 items:
@@ -1319,6 +1367,7 @@ spec:
                       - Ready
                       - ReplicationHealthy
                       - StorageReady
+                      - TlsReady
                       type: string
                   required:
                   - lastTransitionTime
@@ -1644,6 +1693,29 @@ spec:
                 description: "The highest epoch for which a target was chosen: no later one has had a master."
                 format: int64
                 type: integer
+              tls:
+                description: "The certificate of the nodes, where they have one."
+                properties:
+                  certificate:
+                    description: SHA-256 of the certificate that the nodes are given.
+                    maxLength: 64
+                    type: string
+                  mode:
+                    description: "How far every node has come. Plain: no TLS yet. Allowed: clients may use it. Preferred: the nodes use it too. Required: nothing else is taken."
+                    enum:
+                    - Allowed
+                    - Plain
+                    - Preferred
+                    - Required
+                    type: string
+                  notAfter:
+                    description: "When that certificate ends, or a CA above it if that is sooner."
+                    format: date-time
+                    type: string
+                required:
+                - certificate
+                - notAfter
+                type: object
               unfinishedVoters:
                 description: "Voters that a promoted node was told and that are not yet known to be committed: until they are, an election needs promises from both groups."
                 properties:

@@ -4,6 +4,7 @@ resources:
   - cache.yaml
   - quorum.yaml
   - users.yaml
+  - tls.yaml
   - chain.yaml
   - tree.yaml
   - exposed.yaml

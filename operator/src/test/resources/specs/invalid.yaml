@@ -98,3 +98,9 @@
 - {case: a name that is another set's Service, field: metadata.name, name: cache-ro, spec: {}}
 - {case: a name that is another set's Sentinel, field: metadata.name, name: cache-sentinel, spec: {}}
 - {case: a name that is another set's nodes, field: metadata.name, name: cache-nodes, spec: {}}
+- {case: a TLS Secret that none can be, field: spec.tls.secretName, spec: {tls: {secretName: My_Secret}}}
+- {case: a CA Secret without a name, field: spec.tls.caSecretName, spec: {tls: {caSecretName: ""}}}
+- {case: client certificates of no CA, field: spec.tls.clientAuth, spec: {tls: {clientAuth: Required}}}
+- {case: an unknown way to ask for client certificates, field: spec.tls.clientAuth, spec: {tls: {secretName: a, clientAuth: Always}}}
+- {case: a name for the certificate that is none, field: spec.tls.dnsNames, spec: {tls: {dnsNames: ["a b"]}}}
+- {case: names for a certificate of the user, field: spec.tls.dnsNames, spec: {tls: {secretName: a, dnsNames: [b]}}}

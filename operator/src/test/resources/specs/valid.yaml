@@ -67,3 +67,11 @@
 - case: the longest name
   name: a2345678901234567890123456789012345678901234567890
   spec: {}
+- case: TLS by the operator's CA
+  spec: {tls: {}}
+- case: TLS with further names, beside plain
+  spec: {tls: {dnsNames: [cache.example.com, "*.cache.example.com"], allowPlain: true}}
+- case: TLS from a Secret, with client certificates
+  spec: {tls: {secretName: cache-tls, clientAuth: Required}}
+- case: TLS by the operator's CA, with another one for clients
+  spec: {tls: {caSecretName: clients, clientAuth: Optional}}

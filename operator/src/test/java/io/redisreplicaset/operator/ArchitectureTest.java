@@ -31,6 +31,7 @@ final class ArchitectureTest {
             Map.entry("desired", Set.of("api")),
             Map.entry("resource", Set.of("api", "topology", "failover")),
             Map.entry("profile", Set.of("api", "topology")),
+            Map.entry("tls", Set.of("api", "topology", "desired")),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api")),
@@ -46,6 +47,7 @@ final class ArchitectureTest {
                             "desired",
                             "telemetry",
                             "profile",
+                            "tls",
                             "coordinator")),
             Map.entry(
                     "local",
@@ -74,7 +76,7 @@ final class ArchitectureTest {
                             "reconcile",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile"};
+    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls"};
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -32,6 +32,9 @@ public enum ConditionType {
     @JsonProperty("StorageReady")
     STORAGE_READY("StorageReady"),
 
+    /// The nodes have the certificate and the TLS mode that are wanted. Only sets with TLS have it.
+    @JsonProperty("TlsReady")
+    TLS_READY("TlsReady"),
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),

@@ -7,6 +7,7 @@ final class NameSyntax {
 
     static final String NAMESPACE_REGEX = "^" + DNS_LABEL + "$";
     static final String OBJECT_REGEX = "^" + DNS_LABEL + "([.]" + DNS_LABEL + ")*$";
+    static final String HOST_REGEX = "^([*][.])?" + DNS_LABEL + "([.]" + DNS_LABEL + ")*$";
     static final String CIDR_REGEX = "^(" + OCTET + "[.]){3}" + OCTET + "/(3[0-2]|[12]?[0-9])$";
 
     private NameSyntax() {}

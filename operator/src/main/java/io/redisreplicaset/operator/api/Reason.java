@@ -50,6 +50,13 @@ public enum Reason {
     RESTART_REQUIRED(
             "RestartRequired", Severity.NORMAL, "A change cannot be made on running nodes; they are replaced."),
     SECRET_ROTATED("SecretRotated", Severity.NORMAL, "The nodes take a new password, or no longer take an old one."),
+    CERTIFICATE_RENEWED(
+            "CertificateRenewed", Severity.NORMAL, "The nodes are given another certificate, or other CAs to trust."),
+    CERTIFICATE_REJECTED(
+            "CertificateRejected",
+            Severity.WARNING,
+            "A Secret of TLS is missing or unfit; the nodes keep what they have."),
+    CERTIFICATE_EXPIRING("CertificateExpiring", Severity.WARNING, "The certificate is in the last sixth of its life."),
     NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),

@@ -121,6 +121,11 @@ public record RedisReplicaSetSpec(
         @JsonPropertyDescription("Passwords and users.") @Nullable
         AuthSpec auth,
 
+        @JsonPropertyDescription("TLS for clients, between the nodes and from the operator; {} is enough. A running set"
+                + " gets it, or loses it, by three rolling updates. Certificates change without a restart.")
+        @Nullable
+        TlsSpec tls,
+
         @JsonPropertyDescription("What each data node asks for and is held to.") @Nullable
         ResourcesSpec resources,
 

@@ -111,6 +111,9 @@ public record RedisReplicaSetStatus(
         @Nullable
         Durability durability,
 
+        @JsonPropertyDescription("The certificate of the nodes, where they have one.") @Nullable
+        TlsStatus tls,
+
         @JsonPropertyDescription("The data nodes, by name.") @Size(max = MAX_NODES)
         List<DataNodeStatus> nodes,
 

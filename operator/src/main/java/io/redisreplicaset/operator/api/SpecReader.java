@@ -111,6 +111,7 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
                 d.persistence(),
                 d.config(),
                 d.auth(),
+                d.tls(),
                 d.resources(),
                 d.nodeSelector(),
                 d.tolerations(),

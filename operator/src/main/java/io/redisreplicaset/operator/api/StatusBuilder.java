@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Changes some fields of a status by name: twenty-five positions are too many to count.
+/// Changes some fields of a status by name: its positions are too many to count.
 public final class StatusBuilder {
     private long observedGeneration;
     private @Nullable Phase phase;
@@ -29,6 +29,7 @@ public final class StatusBuilder {
     private @Nullable String revision;
     private @Nullable String updatingTo;
     private @Nullable Durability durability;
+    private @Nullable TlsStatus tls;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
     private List<SetCondition> conditions = List.of();
@@ -59,6 +60,7 @@ public final class StatusBuilder {
         revision = from.revision();
         updatingTo = from.updatingTo();
         durability = from.durability();
+        tls = from.tls();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
         conditions = from.conditions();
@@ -174,6 +176,11 @@ public final class StatusBuilder {
         return this;
     }
 
+    public StatusBuilder tls(@Nullable TlsStatus value) {
+        tls = value;
+        return this;
+    }
+
     public StatusBuilder updatingTo(@Nullable String value) {
         updatingTo = value;
         return this;
@@ -197,6 +204,11 @@ public final class StatusBuilder {
     /// Puts this condition in the place of the one of its type.
     public StatusBuilder condition(SetCondition value) {
         conditions = value.replacedIn(conditions);
+        return this;
+    }
+
+    public StatusBuilder withoutCondition(ConditionType type) {
+        conditions = conditions.stream().filter(each -> each.type() != type).toList();
         return this;
     }
 
@@ -226,6 +238,7 @@ public final class StatusBuilder {
                 updatingTo,
                 updatedReplicas,
                 durability,
+                tls,
                 nodes,
                 conditions);
     }

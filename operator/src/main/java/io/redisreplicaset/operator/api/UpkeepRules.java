@@ -22,6 +22,7 @@ final class UpkeepRules {
         ingress(spec.networkPolicy());
         budget(spec);
         pods(spec.podTemplate());
+        tls(spec.tls());
     }
 
     private void topology(TopologySpec topology) {
@@ -111,6 +112,21 @@ final class UpkeepRules {
         list("spec.podTemplate.imagePullSecrets", pods.imagePullSecrets(), Syntax.OBJECT);
     }
 
+    private void tls(@Nullable TlsSpec tls) {
+        if (tls == null) {
+            return;
+        }
+        text("spec.tls.secretName", tls.secretName(), Syntax.OBJECT);
+        text("spec.tls.caSecretName", tls.caSecretName(), Syntax.OBJECT);
+        list("spec.tls.dnsNames", tls.dnsNames(), Syntax.HOST);
+        if (tls.clientAuth() != ClientAuth.NONE && tls.secretName() == null && tls.caSecretName() == null) {
+            rules.problem("spec.tls.clientAuth", "None, or secretName or caSecretName", "no CA of clients");
+        }
+        if (!tls.dnsNames().isEmpty() && tls.secretName() != null) {
+            rules.problem("spec.tls.dnsNames", "nothing, or no secretName", "both");
+        }
+    }
+
     private void list(String field, List<String> entries, Syntax syntax) {
         if (entries.size() > Bounds.LIST_ENTRIES) {
             rules.problem(field, "at most " + Bounds.LIST_ENTRIES + " entries", String.valueOf(entries.size()));
@@ -129,6 +145,8 @@ final class UpkeepRules {
                 new Syntax(NameSyntax.NAMESPACE_REGEX, Bounds.NAMESPACE_CHARS, "the name of a namespace");
         static final Syntax OBJECT =
                 new Syntax(NameSyntax.OBJECT_REGEX, Bounds.OBJECT_NAME_CHARS, "a DNS name in lower case");
+        static final Syntax HOST =
+                new Syntax(NameSyntax.HOST_REGEX, Bounds.OBJECT_NAME_CHARS, "a DNS name in lower case");
         static final Syntax CIDR =
                 new Syntax(NameSyntax.CIDR_REGEX, Bounds.CIDR_CHARS, "an IPv4 range such as 10.0.0.0/8");
     }

@@ -17,6 +17,8 @@
 /// | [Bounds], [ConfigKeys] | how much, and which directives of redis.conf are not the user's |
 /// | [RedisReplicaSet] | the resource itself |
 /// | [AuthSpec], [PersistenceSpec], [ResourcesSpec] | `spec.auth`, `spec.persistence`, `spec.resources` |
+/// | [TlsSpec], [ClientAuth] | `spec.tls`; whether clients show a certificate |
+/// | [TlsStatus], [TlsMode] | `status.tls`; how far a node is from plain to TLS |
 /// | [FailoverSpec], [TopologySpec] | `spec.failover`, `spec.topology` |
 /// | [Durability], [Isolation] | when a client hears OK; what a master does that hears no majority |
 /// | [TopologyType], [ZoneSpread] | who replicates from whom; how nodes are spread over zones |

@@ -92,7 +92,7 @@ final class NodeLink implements AutoCloseable {
     }
 
     NodeConnection open() throws IOException {
-        return NodeConnection.open(address.host(), address.port(), runtime.passwords(), patience);
+        return NodeConnection.open(address.host(), address.port(), runtime.tls(name), runtime.passwords(), patience);
     }
 
     /// Asks for the status.

@@ -70,7 +70,10 @@ final class NodeStatusReader {
                         new DiskSpace(map.whole("diskBytes", 0), Math.clamp(map.whole("diskUsedPercent", 0), 0, 100))),
                 map.flag("shuttingDown", false),
                 (int) map.whole("priority", DEFAULT_PRIORITY),
-                map.has("peers") ? peers(map) : List.of());
+                map.has("peers") ? peers(map) : List.of(),
+                new NodeStatus.Certificates(
+                        map.text("tlsCertificate", ""),
+                        map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()));
     }
 
     private static NodeStatus.History history(StatusMap map) throws StatusMap.MissingField {

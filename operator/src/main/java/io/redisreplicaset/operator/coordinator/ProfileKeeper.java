@@ -199,8 +199,8 @@ public final class ProfileKeeper {
     private RespReply call(ClusterView view, String node, Function<NodeConnection, List<String>> command) {
         Address address =
                 view.observed().node(node).flatMap(ObservedNode::address).orElseThrow();
-        try (NodeConnection open =
-                NodeConnection.open(address.host(), address.port(), runtime.passwords(), Deadlines.COMMAND)) {
+        try (NodeConnection open = NodeConnection.open(
+                address.host(), address.port(), runtime.tls(node), runtime.passwords(), Deadlines.COMMAND)) {
             return open.call(Deadlines.COMMAND, command.apply(open));
         } catch (IOException unreachable) {
             return new RespReply.Failure(PlainReason.of(unreachable));

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /// One set where it lives: pods of a cluster, or processes of this machine.
 ///
@@ -25,6 +26,11 @@ public interface SetRuntime {
     /// Every password that a node may prove itself with: two during a rotation.
     default List<String> passwords() {
         return password().stream().toList();
+    }
+
+    /// The TLS that a new connection to this node is to use; empty for none. Never blocks.
+    default Optional<SSLContext> tls(String node) {
+        return Optional.empty();
     }
 
     /// What is wanted, as far as it is known now.

@@ -48,6 +48,7 @@ final class StatusNews {
                 status.disk(),
                 status.shuttingDown(),
                 status.priority(),
-                peers);
+                peers,
+                status.certificates());
     }
 }

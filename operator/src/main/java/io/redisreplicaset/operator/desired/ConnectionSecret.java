@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// All that an application needs to connect, under the names of the Service Binding specification (servicebinding.io).
@@ -12,7 +13,8 @@ public final class ConnectionSecret {
     private ConnectionSecret() {}
 
     /// @param password of the user `default`, which every node takes by now
-    public static Secret of(RedisReplicaSet set, String password) {
+    /// @param authorities the CAs to trust, as PEM; empty where applications connect without TLS
+    public static Secret of(RedisReplicaSet set, String password, Optional<String> authorities) {
         String name = set.getMetadata().getName();
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
         String host = Names.masterService(name) + domain;
@@ -23,7 +25,9 @@ public final class ConnectionSecret {
         entries.put("port", String.valueOf(NodePorts.REDIS));
         entries.put("username", "default");
         entries.put("password", password);
-        entries.put("uri", "redis://default:" + escaped(password) + "@" + host + ":" + NodePorts.REDIS);
+        String scheme = authorities.isPresent() ? "rediss" : "redis";
+        authorities.ifPresent(text -> entries.putAll(Map.of("ssl", "true", TlsSecret.AUTHORITIES, text)));
+        entries.put("uri", scheme + "://default:" + escaped(password) + "@" + host + ":" + NodePorts.REDIS);
         entries.put("sentinels", Names.sentinelService(name) + domain + ":" + NodePorts.SENTINEL);
         entries.replaceAll((_, value) -> NodeSecret.base64(value));
         return new SecretBuilder()

@@ -71,6 +71,16 @@ public final class Names {
         return set + "-connection";
     }
 
+    /// The Secret with the certificate, the key and the trusted CAs that pods mount.
+    public static String nodesTlsSecret(String set) {
+        return set + "-tls-nodes";
+    }
+
+    /// The Secret with the key of the operator's own CA.
+    public static String authoritySecret(String set) {
+        return set + "-tls-ca";
+    }
+
     public static String account(String set) {
         return set;
     }

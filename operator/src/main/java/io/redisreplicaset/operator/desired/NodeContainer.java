@@ -38,6 +38,7 @@ public final class NodeContainer {
     static final String PASSWORD_VOLUME = "password";
     static final String SET_PASSWORD_VOLUME = "internal";
     static final String PROFILE_VOLUME = "profile";
+    static final String TLS_VOLUME = "tls";
 
     /// Readable to the group that the node runs as, and to nobody else.
     static final int PASSWORD_MODE = 0440;
@@ -48,7 +49,7 @@ public final class NodeContainer {
 
     private NodeContainer() {}
 
-    static Container container(RedisReplicaSet set, int ordinal, String image) {
+    static Container container(RedisReplicaSet set, int ordinal, String image, TlsSetup tls) {
         RedisReplicaSetSpec spec = set.getSpec();
         return new ContainerBuilder()
                 .withName(NAME)
@@ -56,6 +57,7 @@ public final class NodeContainer {
                 .withImagePullPolicy(pullPolicy(spec.imagePullPolicy()).word())
                 // The image's entry point is the node's program.
                 .withArgs(NodeCommand.arguments(set, ordinal))
+                .addAllToArgs(tls.arguments())
                 .withEnv(environment(spec.resources()))
                 .withPorts(
                         port(NodePorts.REDIS_NAME, NodePorts.REDIS),
@@ -70,6 +72,7 @@ public final class NodeContainer {
                         mount(PASSWORD_VOLUME, PASSWORD_DIRECTORY, true),
                         mount(SET_PASSWORD_VOLUME, NodeCommand.SET_PASSWORD_DIRECTORY, true),
                         mount(PROFILE_VOLUME, NodeCommand.PROFILE_DIRECTORY, true))
+                .addAllToVolumeMounts(tls.hasTls() ? List.of(mount(TLS_VOLUME, TlsSetup.DIRECTORY, true)) : List.of())
                 .withStartupProbe(NodeProbes.startup())
                 .withReadinessProbe(NodeProbes.readiness())
                 .withLivenessProbe(NodeProbes.liveness())

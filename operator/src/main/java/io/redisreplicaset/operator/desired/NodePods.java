@@ -34,31 +34,36 @@ public final class NodePods {
 
     private NodePods() {}
 
+    /// The pod of one node of a set that has the TLS that it asks for.
+    public static Pod pod(RedisReplicaSet set, int ordinal, NodeRole role, String image) {
+        return pod(set, ordinal, role, image, TlsSetup.wantedBy(set.getSpec()));
+    }
+
     /// The pod of one node.
     ///
     /// @param role what the label says; the Services follow it
     /// @param image see [NodeImage]
-    public static Pod pod(RedisReplicaSet set, int ordinal, NodeRole role, String image) {
+    public static Pod pod(RedisReplicaSet set, int ordinal, NodeRole role, String image, TlsSetup tls) {
         String name = set.getMetadata().getName();
         RedisReplicaSetSpec spec = set.getSpec();
         Map<String, String> labels = new LinkedHashMap<>(spec.podLabels());
         labels.putAll(Labels.ofNode(name, ordinal));
         labels.put(Labels.ROLE, role.word());
-        labels.put(Labels.REVISION, PodRevision.of(spec, image));
+        labels.put(Labels.REVISION, PodRevision.of(spec, image, tls));
         Map<String, String> annotations = new LinkedHashMap<>(spec.podAnnotations());
         annotations.putAll(UserMetadata.remembered(spec));
         if (spec.resources() != null) {
-            annotations.put(PodResize.BASE_REVISION, PodRevision.apartFromResources(spec, image));
+            annotations.put(PodResize.BASE_REVISION, PodRevision.apartFromResources(spec, image, tls));
         }
         return new PodBuilder()
                 .withMetadata(Metadata.owned(set, Names.node(name, ordinal), labels)
                         .withAnnotations(annotations)
                         .build())
-                .withSpec(podSpec(set, ordinal, image))
+                .withSpec(podSpec(set, ordinal, image, tls))
                 .build();
     }
 
-    private static PodSpec podSpec(RedisReplicaSet set, int ordinal, String image) {
+    private static PodSpec podSpec(RedisReplicaSet set, int ordinal, String image, TlsSetup tls) {
         String name = set.getMetadata().getName();
         RedisReplicaSetSpec spec = set.getSpec();
         PodSpecBuilder builder = new PodSpecBuilder()
@@ -73,13 +78,16 @@ public final class NodePods {
                 .withSecurityContext(security())
                 .withNodeSelector(spec.nodeSelector())
                 .withTolerations(spec.tolerations())
-                .withContainers(NodeContainer.container(set, ordinal, image))
+                .withContainers(NodeContainer.container(set, ordinal, image, tls))
                 .withVolumes(
                         data(set, ordinal),
                         tmp(),
                         secret(NodeContainer.PASSWORD_VOLUME, NodeSecret.reference(set)),
                         secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)),
-                        profile(name));
+                        whole(NodeContainer.PROFILE_VOLUME, Names.profileSecret(name)));
+        if (tls.hasTls()) {
+            builder.addToVolumes(whole(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
+        }
         if (spec.affinity() != null) {
             builder.withAffinity(spec.affinity());
         } else {
@@ -157,11 +165,11 @@ public final class NodePods {
                 .build();
     }
 
-    private static Volume profile(String set) {
+    private static Volume whole(String volume, String secret) {
         return new VolumeBuilder()
-                .withName(NodeContainer.PROFILE_VOLUME)
+                .withName(volume)
                 .withNewSecret()
-                .withSecretName(Names.profileSecret(set))
+                .withSecretName(secret)
                 .withDefaultMode(NodeContainer.PASSWORD_MODE)
                 .endSecret()
                 .build();

@@ -37,14 +37,20 @@ public final class PodRevision {
 
     private PodRevision() {}
 
+    /// Of a set that has the TLS that it asks for.
+    ///
     /// @param image that the pod runs, whoever chose it
     public static String of(RedisReplicaSetSpec spec, String image) {
-        return hash(text(spec, image, spec.resources()));
+        return of(spec, image, TlsSetup.wantedBy(spec));
+    }
+
+    public static String of(RedisReplicaSetSpec spec, String image, TlsSetup tls) {
+        return hash(text(spec, image, tls, spec.resources()));
     }
 
     /// The same for pods that differ in nothing but their resources.
-    static String apartFromResources(RedisReplicaSetSpec spec, String image) {
-        return hash(text(spec, image, null));
+    static String apartFromResources(RedisReplicaSetSpec spec, String image, TlsSetup tls) {
+        return hash(text(spec, image, tls, null));
     }
 
     private static String hash(String text) {
@@ -53,7 +59,8 @@ public final class PodRevision {
     }
 
     /// One line a field, in the order of their names; each value with its length, so that no value can pass for two.
-    private static String text(RedisReplicaSetSpec spec, String image, @Nullable ResourcesSpec resources) {
+    private static String text(
+            RedisReplicaSetSpec spec, String image, TlsSetup tls, @Nullable ResourcesSpec resources) {
         Map<String, String> fields = new TreeMap<>();
         fields.put("template", String.valueOf(TEMPLATE));
         fields.put("image", image);
@@ -66,6 +73,10 @@ public final class PodRevision {
         ConfigKeys.readAtStart(spec.config()).forEach((key, value) -> fields.put("config/" + key, value));
         AuthSpec.SecretRef secret = spec.passwordSecret();
         put(fields, "secret", secret == null ? null : secret.name() + "/" + secret.key());
+        put(
+                fields,
+                "tls",
+                tls.hasTls() ? tls.mode().directive() + "/" + tls.clientAuth().directive() : null);
         if (resources != null) {
             resources.requests().forEach((name, amount) -> fields.put("requests/" + name, plain(amount)));
             resources.limits().forEach((name, amount) -> fields.put("limits/" + name, plain(amount)));

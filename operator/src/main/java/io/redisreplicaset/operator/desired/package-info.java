@@ -11,6 +11,7 @@
 /// | [MasterSlice] | EndpointSlice of the master's Service, which the operator writes itself |
 /// | [NodeSecret] | Secret `<set>-auth`, where the user named none; `<set>-internal`; `<set>-profile` |
 /// | [ConnectionSecret] | Secret `<set>-connection`, for applications |
+/// | [TlsSecret] | Secrets `<set>-tls-nodes` and `<set>-tls-ca`; [TlsSetup] is the TLS that a pod is made with |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
 /// | [IngressPolicy] | NetworkPolicy `<set>`, where the spec asks for one |

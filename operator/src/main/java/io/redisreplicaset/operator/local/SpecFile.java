@@ -94,6 +94,9 @@ final class SpecFile {
     private Reading judge(RedisReplicaSet set) {
         RedisReplicaSet before = accepted;
         List<Problem> problems = new ArrayList<>(IntentReader.problems(set));
+        if (set.getSpec().tls() != null) {
+            problems.add(new Problem("spec.tls", "nothing, since rrs local has no Secrets", "a request for TLS"));
+        }
         if (before != null) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
             String name = before.getMetadata().getName();

@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -13,19 +14,25 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 
 /// One connection to a data node. One thread at a time; only [#close] may come from another one, and wakes a reader.
 public final class NodeConnection implements AutoCloseable {
+    /// The one below TLS. Closing that of TLS could wait for a frozen node.
     private final Socket socket;
+
+    private final OutputStream wire;
     private final PushbackInputStream in;
     private final RespReader reader;
 
     /// The login by the password that the node has proved.
     private Optional<NodeLogin> proven = Optional.empty();
 
-    private NodeConnection(Socket socket) throws IOException {
+    private NodeConnection(Socket socket, Socket outermost) throws IOException {
         this.socket = socket;
-        this.in = new PushbackInputStream(new BufferedInputStream(socket.getInputStream()));
+        this.wire = outermost.getOutputStream();
+        this.in = new PushbackInputStream(new BufferedInputStream(outermost.getInputStream()));
         this.reader = new RespReader(in);
     }
 
@@ -44,13 +51,27 @@ public final class NodeConnection implements AutoCloseable {
     /// The same where the node may prove any of several passwords, as during a rotation.
     public static NodeConnection open(String host, int port, List<String> passwords, Duration timeout)
             throws IOException {
+        return open(host, port, Optional.empty(), passwords, timeout);
+    }
+
+    /// The same over TLS, where a context is given. The node's chain is verified and its name is not: a node is reached
+    /// by its pod's address, and the login proves who it is. The handshake has a timeout of its own.
+    public static NodeConnection open(
+            String host, int port, Optional<SSLContext> tls, List<String> passwords, Duration timeout)
+            throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
             InetSocketAddress address = new InetSocketAddress(host, port);
             socket.connect(address, millis(timeout));
-            NodeConnection connection = new NodeConnection(socket);
+            Socket outermost = socket;
+            if (tls.isPresent()) {
+                long begin = System.nanoTime();
+                outermost = shakeHands(tls.get(), socket, address, timeout);
+                deadline += System.nanoTime() - begin;
+            }
+            NodeConnection connection = new NodeConnection(socket, outermost);
             if (!passwords.isEmpty()) {
                 connection.logIn(NodeLogin.at(address, passwords.getFirst()), passwords, deadline, timeout);
             }
@@ -59,6 +80,19 @@ public final class NodeConnection implements AutoCloseable {
             socket.close();
             throw failed;
         }
+    }
+
+    private static Socket shakeHands(SSLContext tls, Socket socket, InetSocketAddress address, Duration timeout)
+            throws IOException {
+        socket.setSoTimeout(millis(timeout));
+        SSLSocket secured = (SSLSocket)
+                tls.getSocketFactory().createSocket(socket, address.getHostString(), address.getPort(), true);
+        try {
+            secured.startHandshake();
+        } catch (SocketTimeoutException silent) {
+            throw new IOException("no TLS handshake within " + millis(timeout) + " ms", silent);
+        }
+        return secured;
     }
 
     /// The text in a form that the node can read, and nobody on the way. The connection must be logged in.
@@ -110,7 +144,7 @@ public final class NodeConnection implements AutoCloseable {
             out.writeBytes(bytes);
             out.writeBytes(new byte[] {'\r', '\n'});
         }
-        socket.getOutputStream().write(out.toByteArray());
+        wire.write(out.toByteArray());
     }
 
     /// The next push, or empty where none begins to arrive in time: that breaks nothing, and it can be asked again.

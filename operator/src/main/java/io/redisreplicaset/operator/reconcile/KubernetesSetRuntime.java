@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final Cluster cluster;
     private final SetStore store;
     private final VolumeCare volumes;
+    private final TlsCare tls;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
     private final Commands commands;
@@ -56,6 +58,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
+        this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.secrets = secrets;
         this.profiles = new ProfileKeeper(this, secrets, cluster.steadyClock());
@@ -71,6 +74,10 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     VolumeCare volumes() {
         return volumes;
+    }
+
+    TlsCare tls() {
+        return tls;
     }
 
     RedisReplicaSet wanted() {
@@ -97,15 +104,20 @@ final class KubernetesSetRuntime implements SetRuntime {
         return secrets.setPasswords();
     }
 
+    @Override
+    public Optional<SSLContext> tls(String node) {
+        return tls.contextFor(wanted, node);
+    }
+
     /// The earlier of that moment and the one at which the Secrets or the profile need a look.
     Instant nextLook(Instant latest) {
-        return profiles.nextLook(secrets.nextLook(latest));
+        return profiles.nextLook(secrets.nextLook(tls.nextLook(latest)));
     }
 
     @Override
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
-        return IntentReader.intent(set, PodRevision.of(set.getSpec(), image()));
+        return IntentReader.intent(set, PodRevision.of(set.getSpec(), image(), tls.setup(set)));
     }
 
     /// What a node that is made now runs.
@@ -174,7 +186,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         int ordinal = ordinal(set, node);
         cluster.claims().create(set, ordinal);
-        cluster.pods().create(NodePods.pod(set, ordinal, NodeRole.JOINING, image()));
+        cluster.pods().create(NodePods.pod(set, ordinal, NodeRole.JOINING, image(), tls.setup(set)));
     }
 
     @Override
@@ -207,6 +219,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public void report(ClusterView view, FailoverStep step) {
         RedisReplicaSet judged = wanted;
+        tls.tend(judged, view);
+        secrets.offerTls(tls.authoritiesForClients(judged));
         SetCondition configured = profiles.tend(view, judged.getMetadata().getGeneration());
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
@@ -219,7 +233,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .condition(configured)
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
-            status = volumes.see(judged, view, status);
+            status = tls.describe(judged, volumes.see(judged, view, status));
             if (status.equals(stored.getStatus())) {
                 break;
             }

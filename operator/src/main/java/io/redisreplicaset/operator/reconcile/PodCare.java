@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.PodDifference;
 import io.redisreplicaset.operator.desired.PodResize;
+import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.Trouble;
@@ -41,8 +42,9 @@ final class PodCare {
     }
 
     /// @param image that its nodes run
+    /// @param tls that a pod is made with now
     /// @param troubles what was told of pods that do not run, by their identity; holds what is so afterwards
-    void tend(RedisReplicaSet set, String image, Map<String, String> troubles) {
+    void tend(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
         List<Pod> present = pods.of(set);
         tellTroubles(set, present, troubles);
         for (Pod pod : present) {
@@ -53,7 +55,7 @@ final class PodCare {
                 tell(set, pod, "it has ended: " + why(pod));
                 pods.remove(pod);
             } else if (pod.getMetadata().getDeletionTimestamp() == null) {
-                adjust(set, image, pod);
+                adjust(set, image, tls, pod);
             }
         }
     }
@@ -74,13 +76,13 @@ final class PodCare {
         troubles.putAll(now);
     }
 
-    private void adjust(RedisReplicaSet set, String image, Pod pod) {
+    private void adjust(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
         String name = set.getMetadata().getName();
         int ordinal = Names.ordinal(name, pod.getMetadata().getName()).orElseThrow();
         // The role is the failover protocol's affair: whatever it is, it is wanted.
         NodeRole role = NodeRole.of(pod.getMetadata().getLabels().getOrDefault(Labels.ROLE, ""))
                 .orElse(NodeRole.JOINING);
-        Pod wanted = NodePods.pod(set, ordinal, role, image);
+        Pod wanted = NodePods.pod(set, ordinal, role, image, tls);
         switch (PodResize.between(wanted, pod, wallClock.instant())) {
             case PodResize.None _ -> relabel(wanted, pod);
             case PodResize.Impossible(String why) -> leaveToTheRoll(set, pod, why, wanted);

@@ -157,8 +157,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         watched.secrets()
                 .refresh(set)
                 .forEach(lacking -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, lacking));
+        TlsCare tls = watched.runtime().tls();
+        tls.refresh(set);
         here.cluster().claims().tend(set);
-        here.care().tend(set, watched.runtime().image(), watched.troubles());
+        here.care().tend(set, watched.runtime().image(), tls.setup(set), watched.troubles());
         watched.commands().see(set, steadyClock.instant());
         String image = watched.runtime().image();
         Instant next = watched.runtime().nextLook(watched.coordinator().settle());

@@ -1,7 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.AuthSpec;
@@ -10,6 +9,7 @@ import io.redisreplicaset.operator.coordinator.ProfileStore;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.profile.Account;
 import io.redisreplicaset.operator.profile.Profile;
@@ -42,15 +42,15 @@ final class SetSecrets implements ProfileStore {
     private static final Duration REREAD_LACKING_AFTER = Duration.ofSeconds(5);
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final KubernetesClient client;
+    private final NamedSecrets secrets;
     private final InstantSource clock;
-    private final OperatorMetrics metrics;
 
     private RedisReplicaSet set;
     private ProfileWish wish;
     private volatile @Nullable Profile profile;
     private @Nullable Secret ofProfile;
     private @Nullable Secret ofConnection;
+    private Optional<String> authorities = Optional.empty();
     private Instant rereadAt = Instant.MIN;
 
     /// Why the last reading broke off. The wish may then be older than the profile, and is not acted on.
@@ -59,9 +59,8 @@ final class SetSecrets implements ProfileStore {
     SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
         this.set = set;
         this.wish = ProfileWish.ofConfig(set.getSpec());
-        this.client = client;
+        this.secrets = new NamedSecrets(client, metrics);
         this.clock = clock;
-        this.metrics = metrics;
     }
 
     /// What the nodes let the operator steer them by, as far as it is known; never asks anybody.
@@ -186,8 +185,17 @@ final class SetSecrets implements ProfileStore {
         profile = next;
     }
 
+    /// What the connection Secret says of TLS from now on.
+    ///
+    /// @param latest the CAs as PEM; empty for no TLS, and blank to keep those that it has
+    void offerTls(Optional<String> latest) {
+        Map<String, String> told = ofConnection == null ? Map.of() : TlsSecret.files(ofConnection);
+        authorities = latest.map(text -> text.isBlank() ? told.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
+    }
+
     private Optional<Secret> wantedConnection() {
-        return Optional.ofNullable(wish.passwords().get(Account.DEFAULT)).map(text -> ConnectionSecret.of(set, text));
+        return Optional.ofNullable(wish.passwords().get(Account.DEFAULT))
+                .map(text -> ConnectionSecret.of(set, text, authorities));
     }
 
     @Override
@@ -206,18 +214,7 @@ final class SetSecrets implements ProfileStore {
     /// Fails where the Secret is no longer as it was read; the next pass reads all of them again.
     private Secret write(Secret wanted, @Nullable Secret present) {
         try {
-            Secret written;
-            if (present == null) {
-                written = client.resource(wanted).create();
-            } else {
-                requireOurs(present);
-                written = client.resource(new SecretBuilder(present)
-                                .withData(wanted.getData())
-                                .build())
-                        .update();
-            }
-            metrics.wrote("secret");
-            return written;
+            return secrets.write(set, wanted, present);
         } catch (RuntimeException refused) {
             rereadAt = Instant.MIN;
             throw refused;
@@ -229,12 +226,6 @@ final class SetSecrets implements ProfileStore {
     }
 
     private @Nullable Secret read(String name) {
-        // The client throws at a name that no Secret can have, and a slip in one user's entry must not stop the pass.
-        return name.matches("[a-z0-9][a-z0-9.-]*")
-                ? client.secrets()
-                        .inNamespace(set.getMetadata().getNamespace())
-                        .withName(name)
-                        .get()
-                : null;
+        return secrets.read(set, name);
     }
 }

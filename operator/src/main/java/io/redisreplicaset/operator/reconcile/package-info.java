@@ -25,6 +25,8 @@
 /// | `AttemptEnd` | whether an attempt ended between two records, and how |
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |
 /// | `SetSecrets` | the Secrets: passwords, the profile, and how applications connect |
+/// | `TlsCare`, `TlsSecrets` | renews certificates, and paces a migration to TLS; the Secrets of that |
+/// | `NamedSecrets` | reads and writes one Secret |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |
 /// | `VolumeCare` | lets volumes grow, and tells when one is nearly full |

@@ -8,9 +8,11 @@ import io.micrometer.core.instrument.Timer;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
@@ -41,6 +43,8 @@ public final class OperatorMetrics {
     private final MeterRegistry registry;
     private final Map<SetReference, SetFigures> sets = new ConcurrentHashMap<>();
     private final Map<SetReference, List<Gauge>> gauges = new ConcurrentHashMap<>();
+    private final Map<SetReference, Instant> certificateEnds = new ConcurrentHashMap<>();
+    private final Map<SetReference, Gauge> certificateGauges = new ConcurrentHashMap<>();
     private final AtomicInteger leads = new AtomicInteger();
 
     public OperatorMetrics(MeterRegistry registry) {
@@ -72,8 +76,26 @@ public final class OperatorMetrics {
         gauges.computeIfAbsent(set, this::gaugesOf);
     }
 
+    /// rrs_operator_set_certificate_expiry_timestamp_seconds{namespace,set}, which only sets with a certificate have.
+    public void certificateEnds(SetReference set, Optional<Instant> end) {
+        if (end.isEmpty()) {
+            Optional.ofNullable(certificateGauges.remove(set)).ifPresent(registry::remove);
+            certificateEnds.remove(set);
+            return;
+        }
+        certificateEnds.put(set, end.get());
+        certificateGauges.computeIfAbsent(
+                set,
+                _ -> gauge(
+                        set,
+                        "certificate.expiry.timestamp.seconds",
+                        "When the certificate of the nodes ends.",
+                        _ -> certificateEnds.getOrDefault(set, end.get()).getEpochSecond()));
+    }
+
     /// It is not looked after any more.
     public void forget(SetReference set) {
+        certificateEnds(set, Optional.empty());
         sets.remove(set);
         List<Gauge> gone = gauges.remove(set);
         if (gone != null) {

@@ -24,7 +24,8 @@ public record NodeStatus(
         Disk disk,
         boolean shuttingDown,
         int priority,
-        List<PeerReport> peers) {
+        List<PeerReport> peers,
+        Certificates certificates) {
     /// The highest epoch that it promised, and to whom.
     public record Promise(long epoch, String to) {}
 
@@ -63,8 +64,47 @@ public record NodeStatus(
     /// @param savedPercent how far a long save is, in steps of ten; 100 where none runs
     public record Disk(boolean canPromise, String error, boolean isAwaited, int savedPercent, DiskSpace space) {}
 
+    /// What it has in force, each by its SHA-256.
+    public record Certificates(String own, List<String> trusted) {
+        public static final Certificates NONE = new Certificates("", List.of());
+
+        public Certificates {
+            trusted = List.copyOf(trusted);
+        }
+    }
+
     public NodeStatus {
         peers = List.copyOf(peers);
+    }
+
+    /// Of a node without TLS.
+    public NodeStatus(
+            String nodeId,
+            String runId,
+            NodeRole role,
+            long epoch,
+            Promise promise,
+            History history,
+            Writes writes,
+            Link link,
+            Disk disk,
+            boolean shuttingDown,
+            int priority,
+            List<PeerReport> peers) {
+        this(
+                nodeId,
+                runId,
+                role,
+                epoch,
+                promise,
+                history,
+                writes,
+                link,
+                disk,
+                shuttingDown,
+                priority,
+                peers,
+                Certificates.NONE);
     }
 
     public long promisedEpoch() {

@@ -25,7 +25,7 @@ final class PacedWriter implements AutoCloseable {
     static final int REPLY_MILLIS = 6_000;
 
     private final Supplier<HostAndPort> door;
-    private final String password;
+    private final Supplier<DefaultJedisClientConfig.Builder> login;
     private final int replyMillis;
     private final List<String> acknowledged = new ArrayList<>();
     private final AtomicBoolean isOpen = new AtomicBoolean(true);
@@ -37,8 +37,13 @@ final class PacedWriter implements AutoCloseable {
     /// @param door asked before each connection; may throw what connecting throws
     /// @param replyMillis how long it waits for a reply before it takes the connection for dead
     PacedWriter(Supplier<HostAndPort> door, String password, int replyMillis) {
+        this(door, () -> DefaultJedisClientConfig.builder().password(password), replyMillis);
+    }
+
+    /// @param login asked before each connection too
+    PacedWriter(Supplier<HostAndPort> door, Supplier<DefaultJedisClientConfig.Builder> login, int replyMillis) {
         this.door = door;
-        this.password = password;
+        this.login = login;
         this.replyMillis = replyMillis;
         this.thread = Thread.ofPlatform().name("writer").start(this::write);
     }
@@ -79,8 +84,7 @@ final class PacedWriter implements AutoCloseable {
     private Jedis connect() {
         Jedis connection = new Jedis(
                 door.get(),
-                DefaultJedisClientConfig.builder()
-                        .password(password)
+                login.get()
                         .connectionTimeoutMillis(CONNECT_MILLIS)
                         .socketTimeoutMillis(replyMillis)
                         .build());

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ final class NodeSecretTest {
         RedisReplicaSet set = SpecYaml.set("cache", "{}");
         set.getMetadata().setNamespace("shop");
 
-        Secret secret = ConnectionSecret.of(set, "a@b/ä 1");
+        Secret secret = ConnectionSecret.of(set, "a@b/ä 1", Optional.empty());
 
         assertThat(secret.getData())
                 .containsOnlyKeys("type", "provider", "host", "port", "username", "password", "uri", "sentinels");

@@ -54,6 +54,13 @@ final class SpecFileTest {
     }
 
     @Test
+    void tls_is_refused_by_name() throws IOException {
+        save(spec(3, "tls: {}"));
+
+        assertThat(problem()).hasMessageContaining("spec.tls: wanted nothing, since rrs local has no Secrets");
+    }
+
+    @Test
     void every_fault_is_told_in_one_line() throws IOException {
         save(spec(0, "topologie: {}"));
 

@@ -4,60 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
-import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
-import java.lang.reflect.Proxy;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class SetSecretsTest {
     private final RedisReplicaSet set = SpecYaml.set("cache", "{}");
-    private final Map<String, Secret> stored = new HashMap<>();
+    private final FakeSecrets api = new FakeSecrets();
+    private final Map<String, Secret> stored = api.stored;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private boolean refusesWrites;
 
     private SetSecrets ofANewOperator() {
-        return new SetSecrets(
-                set, api(KubernetesClient.class, ""), () -> now, new OperatorMetrics(new SimpleMeterRegistry()));
-    }
-
-    /// As much of a client as reads and writes Secrets.
-    ///
-    /// @param subject the name or the Secret that the chain of calls has come to
-    private <T> T api(Class<T> type, Object subject) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {
-                    case "secrets", "inNamespace" -> api(MixedOperation.class, subject);
-                    case "withName", "resource" -> api(NamespaceableResource.class, arguments[0]);
-                    case "get" -> stored.get((String) subject);
-                    case "create", "update" -> write((Secret) subject);
-                    default -> throw new AssertionError(method);
-                }));
-    }
-
-    private Secret write(Secret secret) {
-        if (refusesWrites) {
-            throw new KubernetesClientException("exceeded quota");
-        }
-        stored.put(secret.getMetadata().getName(), secret);
-        return secret;
+        return new SetSecrets(set, api.client(), () -> now, new OperatorMetrics(new SimpleMeterRegistry()));
     }
 
     @Test
     void a_refused_secret_stops_changes_of_the_profile_and_not_the_pass() {
         assertThat(ofANewOperator().refresh(set)).isEmpty();
         stored.remove("cache-auth");
-        refusesWrites = true;
+        api.refusesWrites = true;
         SetSecrets secrets = ofANewOperator();
 
         assertThat(secrets.refresh(set)).containsExactly("exceeded quota");
@@ -65,7 +37,7 @@ final class SetSecretsTest {
         assertThatThrownBy(secrets::wish).hasMessage("exceeded quota");
         assertThat(secrets.refresh(set)).as("not asked again at once").isEmpty();
 
-        refusesWrites = false;
+        api.refusesWrites = false;
         now = now.plusSeconds(5);
         assertThat(secrets.refresh(set)).isEmpty();
         assertThat(secrets.wish().passwords()).containsKey("default");
@@ -73,14 +45,14 @@ final class SetSecretsTest {
 
     @Test
     void without_a_password_for_the_nodes_a_refusal_ends_the_pass() {
-        refusesWrites = true;
+        api.refusesWrites = true;
 
         assertThatThrownBy(() -> ofANewOperator().refresh(set)).hasMessage("exceeded quota");
     }
 
     @Test
     void a_hand_made_connection_secret_is_told_of_and_not_waited_for() {
-        Secret foreign = ConnectionSecret.of(set, "theirs");
+        Secret foreign = ConnectionSecret.of(set, "theirs", Optional.empty());
         foreign.getMetadata().setOwnerReferences(List.of());
         stored.put("cache-connection", foreign);
         SetSecrets secrets = ofANewOperator();

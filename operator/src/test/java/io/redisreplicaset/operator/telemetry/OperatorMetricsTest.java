@@ -10,7 +10,9 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -48,6 +50,21 @@ final class OperatorMetricsTest {
 
         assertThat(registry.scrape()).doesNotContain("set=\"cache\"");
         assertThat(lines()).contains("rrs_operator_sets{phase=\"Running\"} 0.0");
+    }
+
+    @Test
+    void shows_the_end_of_a_certificate_for_as_long_as_there_is_one() {
+        metrics.saw(CACHE, figures(Phase.RUNNING));
+        metrics.certificateEnds(CACHE, Optional.of(Instant.ofEpochSecond(5)));
+        metrics.certificateEnds(CACHE, Optional.of(Instant.ofEpochSecond(7)));
+
+        assertThat(lines())
+                .contains(
+                        "rrs_operator_set_certificate_expiry_timestamp_seconds{namespace=\"shop\",set=\"cache\"} 7.0");
+
+        metrics.forget(CACHE);
+
+        assertThat(registry.scrape()).doesNotContain("certificate");
     }
 
     @Test
@@ -105,6 +122,7 @@ final class OperatorMetricsTest {
     @Test
     void every_metric_that_the_operations_page_names_is_there() {
         metrics.saw(CACHE, figures(Phase.RUNNING));
+        metrics.certificateEnds(CACHE, Optional.of(Instant.EPOCH));
         metrics.reconciled("failed", Duration.ZERO);
         Set<String> named = Pattern.compile("rrs_operator_\\w+")
                 .matcher(new CommittedFile("config/docs/operations.md").text())

@@ -1,0 +1,38 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import org.jspecify.annotations.Nullable;
+
+/// Secrets by their names, since the operator may list and watch none.
+record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
+    @Nullable
+    Secret read(RedisReplicaSet set, String name) {
+        // The client throws at a name that no Secret can have, and a slip in one user's entry must not stop the pass.
+        return name.matches("[a-z0-9][a-z0-9.-]*")
+                ? client.secrets()
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withName(name)
+                        .get()
+                : null;
+    }
+
+    /// Fails where the Secret is no longer as it was read, or is not the set's.
+    Secret write(RedisReplicaSet set, Secret wanted, @Nullable Secret present) {
+        Secret written;
+        if (present == null) {
+            written = client.resource(wanted).create();
+        } else {
+            ChildObjects.refuseForeign(present, set.getMetadata().getUid());
+            written = client.resource(new SecretBuilder(present)
+                            .withData(wanted.getData())
+                            .build())
+                    .update();
+        }
+        metrics.wrote("secret");
+        return written;
+    }
+}

@@ -1,0 +1,184 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.ClientAuth;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.StatusBuilder;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.api.TlsStatus;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.desired.TlsSetup;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.Pem;
+import io.redisreplicaset.operator.tls.Rollover;
+import io.redisreplicaset.operator.tls.TlsReport;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.NodeStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/// TLS of one set: carries out the [Rollover], and says which setup a new pod gets. A set that has no TLS, and wants
+/// none, costs no request.
+///
+/// All but [#setup] and [#contextFor] belongs to the thread that reconciles the set.
+final class TlsCare {
+    /// How old what was read may be. A set at rest has a pass once a minute.
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
+
+    private static final Duration REREAD_AMISS_AFTER = Duration.ofSeconds(5);
+
+    private final Cluster cluster;
+    private final TlsSecrets secrets;
+
+    private RedisReplicaSet readFor;
+    private Instant rereadAt = Instant.MIN;
+    private Optional<TlsReport> report = Optional.empty();
+
+    TlsCare(RedisReplicaSet set, Cluster cluster) {
+        this.cluster = cluster;
+        this.secrets = new TlsSecrets(new NamedSecrets(cluster.client(), cluster.metrics()));
+        this.readFor = set;
+    }
+
+    /// What a pod that is made now gets.
+    TlsSetup setup(RedisReplicaSet set) {
+        return TlsSetup.wantedBy(set.getSpec()).nextFrom(present(set), secrets.isSound());
+    }
+
+    /// How the operator speaks to a node: as the node speaks to others. Empty for plain.
+    Optional<SSLContext> contextFor(RedisReplicaSet set, String node) {
+        return secrets.context()
+                .filter(_ -> cluster.pods()
+                        .of(set, node)
+                        .filter(pod -> TlsSetup.of(pod).mode().compareTo(TlsMode.PREFERRED) >= 0)
+                        .isPresent());
+    }
+
+    /// Reads the Secrets if that is due, or if the spec or an annotation has changed. Never ends the pass.
+    void refresh(RedisReplicaSet set) {
+        Instant now = cluster.steadyClock().instant();
+        if (!isInUse(set) || (rereadAt.isAfter(now) && !WorthReconciling.isChange(set, readFor))) {
+            return;
+        }
+        boolean isShownToNodes = Stream.concat(Stream.of(TlsSetup.wantedBy(set.getSpec())), present(set).stream())
+                .anyMatch(setup -> setup.clientAuth() != ClientAuth.NONE);
+        secrets.read(set, isShownToNodes, cluster.wallClock().instant());
+        readFor = set;
+        rereadAt = now.plus(secrets.isSound() ? REREAD_AFTER : REREAD_AMISS_AFTER);
+    }
+
+    /// The earlier of that moment and the one at which what is amiss is read again.
+    Instant nextLook(Instant latest) {
+        boolean isAmiss =
+                report.isPresent() && (!secrets.isSound() || secrets.refusal().isPresent());
+        return isAmiss && rereadAt.isBefore(latest) ? rereadAt : latest;
+    }
+
+    /// Takes the next step of a renewal, unless a failover is under way.
+    void tend(RedisReplicaSet set, ClusterView view) {
+        if (!isInUse(set)) {
+            report = Optional.empty();
+        } else if (view.record().attempt().isEmpty()) {
+            Optional<String> waiting = rollOver(set, view);
+            TlsReport next = TlsReport.of(
+                    secrets.refusal(),
+                    secrets.given(),
+                    waiting,
+                    TlsSetup.wantedBy(set.getSpec()),
+                    present(set),
+                    cluster.wallClock().instant());
+            if (!report.equals(Optional.of(next))) {
+                next.warning().ifPresent(reason -> cluster.events().tell(SetReference.of(set), reason, next.message()));
+            }
+            report = Optional.of(next);
+        }
+        cluster.metrics()
+                .certificateEnds(
+                        SetReference.of(set),
+                        report.flatMap(_ -> secrets.given()).map(Credentials::notAfter));
+    }
+
+    /// @return what is waited for
+    private Optional<String> rollOver(RedisReplicaSet set, ClusterView view) {
+        List<Pod> pods = cluster.pods().of(set).stream()
+                .filter(pod -> TlsSetup.of(pod).hasTls())
+                .toList();
+        Map<String, Optional<NodeStatus.Certificates>> nodes = new HashMap<>();
+        for (Pod pod : pods) {
+            view.observed()
+                    .node(pod.getMetadata().getName())
+                    .filter(node -> node.address().isPresent())
+                    .ifPresent(node -> nodes.put(node.name(), view.fresh(node).map(NodeStatus::certificates)));
+        }
+        // Each step brings the files nearer to those that are wanted, and there are three.
+        while (secrets.given().isPresent() && secrets.wanted().isPresent()) {
+            Instant now = cluster.wallClock().instant();
+            switch (new Rollover(secrets.given().get(), secrets.wanted().get(), nodes, now).next()) {
+                case Rollover.Step.Give step -> give(set, step, pods);
+                case Rollover.Step.Wait(String why) -> {
+                    return Optional.of(why);
+                }
+                case Rollover.Step.Done() -> {
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void give(RedisReplicaSet set, Rollover.Step.Give step, List<Pod> pods) {
+        try {
+            String version = secrets.give(set, step.next());
+            cluster.events().tell(SetReference.of(set), Reason.CERTIFICATE_RENEWED, step.what());
+            pods.forEach(pod -> cluster.pods().relabel(pod, Map.of(), Map.of(TlsSecret.VERSION_ANNOTATION, version)));
+        } catch (KubernetesClientException | IllegalStateException failed) {
+            secrets.refuse(failed);
+            rereadAt = cluster.steadyClock().instant().plus(REREAD_AMISS_AFTER);
+        }
+    }
+
+    /// What applications are told to trust: empty where they are to connect plain, and blank where it is not known.
+    Optional<String> authoritiesForClients(RedisReplicaSet set) {
+        return TlsSetup.wantedBy(set.getSpec()).isOfferedBy(present(set))
+                ? Optional.of(secrets.given()
+                        .map(files -> Pem.of(files.authorities()))
+                        .orElse(""))
+                : Optional.empty();
+    }
+
+    /// The status with `tls` and the condition `TlsReady`, or without them where the set has no TLS.
+    RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
+        if (!isInUse(set)) {
+            return status.toBuilder()
+                    .tls(null)
+                    .withoutCondition(ConditionType.TLS_READY)
+                    .build();
+        }
+        StatusBuilder builder = status.toBuilder();
+        TlsMode mode = TlsSetup.wantedBy(set.getSpec()).lowest(present(set));
+        secrets.given()
+                .ifPresent(files -> builder.tls(new TlsStatus(mode, Pem.fingerprint(files.leaf()), files.notAfter())));
+        report.ifPresent(known -> builder.condition(
+                known.condition(cluster.wallClock().instant(), set.getMetadata().getGeneration())));
+        return builder.build();
+    }
+
+    private boolean isInUse(RedisReplicaSet set) {
+        return set.getSpec().tls() != null || present(set).stream().anyMatch(TlsSetup::hasTls);
+    }
+
+    private List<TlsSetup> present(RedisReplicaSet set) {
+        return TlsSetup.present(cluster.pods().of(set), set.getStatus(), secrets.isSound());
+    }
+}

@@ -1,0 +1,173 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.TlsSpec;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.tls.CertificateRules;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.OwnAuthorities;
+import io.redisreplicaset.operator.tls.UnfitException;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/// The Secrets with the certificates of one set: what the nodes are given, and what they should be.
+///
+/// All but [#context] and [#isSound] belongs to the thread that reconciles the set.
+final class TlsSecrets {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final NamedSecrets secrets;
+
+    private @Nullable Secret ofNodes;
+    private Optional<Credentials> given = Optional.empty();
+    private Optional<Credentials> wanted = Optional.empty();
+    private Optional<String> refusal = Optional.empty();
+
+    private volatile Optional<SSLContext> context = Optional.empty();
+    private volatile boolean isSound;
+
+    TlsSecrets(NamedSecrets secrets) {
+        this.secrets = secrets;
+    }
+
+    /// What the nodes' Secret holds, or held before somebody broke it.
+    Optional<Credentials> given() {
+        return given;
+    }
+
+    /// Empty where there is a [#refusal].
+    Optional<Credentials> wanted() {
+        return wanted;
+    }
+
+    Optional<String> refusal() {
+        return refusal;
+    }
+
+    Optional<SSLContext> context() {
+        return context;
+    }
+
+    /// Whether a pod that is made now would work with what it is given, in the setup that the spec asks for.
+    boolean isSound() {
+        return isSound;
+    }
+
+    /// Reads all of them, and makes those that lack. What is amiss becomes the [#refusal].
+    ///
+    /// @param isShownToNodes some node asks its clients for a certificate, or is to
+    void read(RedisReplicaSet set, boolean isShownToNodes, Instant now) {
+        try {
+            // The nodes' first: a source that was read before it could undo the renewal of another operator.
+            boolean isIntact = readGiven(set);
+            if (!isIntact && given.isPresent()) {
+                give(set, given.get());
+            }
+            Credentials found = readWanted(set, isShownToNodes, now);
+            if (given.isEmpty()) {
+                give(set, found);
+            }
+            wanted = Optional.of(found);
+            refusal = Optional.empty();
+        } catch (UnfitException | KubernetesClientException | IllegalStateException amiss) {
+            refuse(amiss);
+        }
+        isSound = wanted.isPresent()
+                && given.filter(files -> files.isValid(now) && (files.servesClients() || !isShownToNodes))
+                        .isPresent();
+    }
+
+    void refuse(Exception amiss) {
+        wanted = Optional.empty();
+        refusal = Optional.of(
+                amiss instanceof UnfitException ? String.valueOf(amiss.getMessage()) : PlainReason.of(amiss));
+    }
+
+    private boolean readGiven(RedisReplicaSet set) {
+        String name = Names.nodesTlsSecret(set.getMetadata().getName());
+        Secret found = own(set, name);
+        ofNodes = found;
+        if (found == null) {
+            return false;
+        }
+        try {
+            use(Credentials.read(name, TlsSecret.files(found)));
+            return true;
+        } catch (UnfitException broken) {
+            // It is the operator's own copy, and is written anew.
+            return false;
+        }
+    }
+
+    private Credentials readWanted(RedisReplicaSet set, boolean isShownToNodes, Instant now) throws UnfitException {
+        TlsSpec tls = set.getSpec().tls();
+        if (tls == null) {
+            // On the way back to plain, which must be open even where the certificate has ended or never came.
+            Optional<Credentials> kept = given.filter(files -> files.isValid(now));
+            return kept.isPresent() ? kept.get() : ofOwnAuthority(set, TlsSpec.DEFAULT, List.of(), now);
+        }
+        String ofAuthorities = tls.caSecretName();
+        List<X509Certificate> further = ofAuthorities == null
+                ? List.of()
+                : CertificateRules.authorities(ofAuthorities, files(set, ofAuthorities));
+        String name = tls.secretName();
+        return name == null
+                ? ofOwnAuthority(set, tls, further, now)
+                : CertificateRules.credentials(name, files(set, name), further, isShownToNodes, now);
+    }
+
+    private Credentials ofOwnAuthority(RedisReplicaSet set, TlsSpec tls, List<X509Certificate> further, Instant now)
+            throws UnfitException {
+        String setName = set.getMetadata().getName();
+        String name = Names.authoritySecret(setName);
+        Secret present = own(set, name);
+        OwnAuthorities before =
+                present == null ? OwnAuthorities.NONE : OwnAuthorities.read(name, TlsSecret.files(present));
+        OwnAuthorities after = before.at(now, setName, RANDOM);
+        if (!after.files().equals(before.files())) {
+            secrets.write(set, TlsSecret.holding(set, name, after.files()), present);
+        }
+        return after.credentials(given, setName, TlsSecret.dnsNames(set, tls), further, now, RANDOM);
+    }
+
+    /// Replaces the nodes' files, unless somebody else has since they were read.
+    ///
+    /// @return the version of their Secret
+    String give(RedisReplicaSet set, Credentials next) {
+        String name = Names.nodesTlsSecret(set.getMetadata().getName());
+        Secret written = secrets.write(set, TlsSecret.holding(set, name, next.files()), ofNodes);
+        ofNodes = written;
+        use(next);
+        return written.getMetadata().getResourceVersion();
+    }
+
+    /// A context keeps the sessions by which a connection is opened quickly, so it stays for as long as it can.
+    private void use(Credentials next) {
+        if (!given.equals(Optional.of(next))) {
+            context = Optional.of(next.context());
+            given = Optional.of(next);
+        }
+    }
+
+    private @Nullable Secret own(RedisReplicaSet set, String name) {
+        Secret secret = secrets.read(set, name);
+        if (secret != null) {
+            ChildObjects.refuseForeign(secret, set.getMetadata().getUid());
+        }
+        return secret;
+    }
+
+    private Optional<Map<String, String>> files(RedisReplicaSet set, String name) {
+        return Optional.ofNullable(secrets.read(set, name)).map(TlsSecret::files);
+    }
+}

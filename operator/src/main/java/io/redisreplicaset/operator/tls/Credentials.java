@@ -1,0 +1,167 @@
+package io.redisreplicaset.operator.tls;
+
+import io.redisreplicaset.operator.desired.TlsSecret;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertStore;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXCertPathBuilderResult;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/// What all nodes of a set, and the operator towards them, prove themselves with and trust.
+///
+/// @param chain the certificate of the key, then those of intermediate CAs
+/// @param authorities the CAs that are trusted
+public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+    public Credentials {
+        chain = List.copyOf(chain);
+        authorities = authorities.stream().distinct().toList();
+    }
+
+    /// Reads what [#files] wrote, and judges nothing.
+    ///
+    /// @param secret its name, for a refusal
+    public static Credentials read(String secret, Map<String, String> files) throws UnfitException {
+        return new Credentials(
+                Pem.certificates(secret + "[" + TlsSecret.CERTIFICATE + "]", files.get(TlsSecret.CERTIFICATE)),
+                Pem.key(secret + "[" + TlsSecret.KEY + "]", files.get(TlsSecret.KEY)),
+                Pem.certificates(secret + "[" + TlsSecret.AUTHORITIES + "]", files.get(TlsSecret.AUTHORITIES)));
+    }
+
+    public Map<String, String> files() {
+        return Map.of(
+                TlsSecret.CERTIFICATE, Pem.of(chain),
+                TlsSecret.KEY, Pem.of(key),
+                TlsSecret.AUTHORITIES, Pem.of(authorities));
+    }
+
+    public X509Certificate leaf() {
+        return chain.getFirst();
+    }
+
+    public Credentials trusting(List<X509Certificate> others) {
+        return new Credentials(chain, key, others);
+    }
+
+    /// The trusted CA that the chain leads to, by the rules that the nodes' TLS has (RFC 5280 section 6).
+    Optional<X509Certificate> anchor(Instant at) {
+        Set<TrustAnchor> anchors = authorities.stream()
+                .filter(authority -> end(authority).isAfter(at))
+                .map(authority -> new TrustAnchor(authority, null))
+                .collect(Collectors.toSet());
+        X509CertSelector target = new X509CertSelector();
+        target.setCertificate(leaf());
+        try {
+            PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, target);
+            parameters.setRevocationEnabled(false);
+            parameters.setDate(Date.from(at));
+            parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+            var path = (PKIXCertPathBuilderResult)
+                    CertPathBuilder.getInstance("PKIX").build(parameters);
+            return Optional.of(path.getTrustAnchor().getTrustedCert());
+        } catch (GeneralSecurityException noPath) {
+            return Optional.empty();
+        }
+    }
+
+    public boolean isValid(Instant at) {
+        return end(leaf()).isAfter(at) && anchor(at).isPresent();
+    }
+
+    /// When the first certificate ends that the leaf depends on.
+    public Instant notAfter() {
+        Optional<Instant> ofIssuer = authorities.stream()
+                .filter(authority -> authority
+                        .getSubjectX500Principal()
+                        .equals(chain.getLast().getIssuerX500Principal()))
+                .map(Credentials::end)
+                .max(Comparator.naturalOrder());
+        return Stream.concat(chain.stream().map(Credentials::end), ofIssuer.stream())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    boolean servesServers() {
+        return allows(SERVER_AUTH);
+    }
+
+    /// Where clients must show a certificate, nodes and operator show this one.
+    public boolean servesClients() {
+        return allows(CLIENT_AUTH);
+    }
+
+    private boolean allows(String purpose) {
+        try {
+            List<String> purposes = leaf().getExtendedKeyUsage();
+            return purposes == null || purposes.contains(purpose);
+        } catch (CertificateParsingException unreadable) {
+            return false;
+        }
+    }
+
+    /// For connections to the nodes. The leaf is trusted as itself too: whoever shows it holds the operator's own key,
+    /// and a failover must not depend on its date.
+    public SSLContext context() {
+        try {
+            KeyStore own = emptyStore();
+            own.setKeyEntry("own", key, new char[0], chain.toArray(X509Certificate[]::new));
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(own, new char[0]);
+            KeyStore trusted = emptyStore();
+            trusted.setCertificateEntry("own", leaf());
+            for (X509Certificate authority : authorities) {
+                trusted.setCertificateEntry(Pem.fingerprint(authority), authority);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException refused) {
+            throw new IllegalStateException("the certificate cannot be used: " + refused.getMessage(), refused);
+        }
+    }
+
+    /// It never leaves the memory, so PKCS #12 would spend its ten thousand rounds of hashing for nothing.
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+
+    static Instant begin(X509Certificate certificate) {
+        return certificate.getNotBefore().toInstant();
+    }
+
+    static Instant end(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    /// Without the key.
+    @Override
+    public String toString() {
+        return "Credentials[" + Pem.fingerprint(leaf()) + "]";
+    }
+}

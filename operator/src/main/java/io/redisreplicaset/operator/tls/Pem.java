@@ -1,0 +1,108 @@
+package io.redisreplicaset.operator.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.jspecify.annotations.Nullable;
+
+/// Certificates and keys as text (RFC 7468).
+public final class Pem {
+    /// In one file. Nodes tell each CA that they trust in each status.
+    static final int MOST_CERTIFICATES = 16;
+
+    private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
+
+    private Pem() {}
+
+    /// At least one.
+    ///
+    /// @param field where the text is from, for a refusal
+    public static List<X509Certificate> certificates(String field, @Nullable String text) throws UnfitException {
+        String wanted = "certificates in PEM";
+        if (text == null || text.isBlank()) {
+            throw new UnfitException(field, wanted, "nothing");
+        }
+        try {
+            List<X509Certificate> found = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+            if (found.isEmpty()) {
+                throw new UnfitException(field, wanted, "other text");
+            }
+            return found;
+        } catch (CertificateException unreadable) {
+            throw new UnfitException(field, wanted, "other text");
+        }
+    }
+
+    /// Reads PKCS #8, and the older forms of RSA and EC keys, which cert-manager writes by default.
+    static PrivateKey key(String field, @Nullable String text) throws UnfitException {
+        String wanted = "a private key in PEM without a passphrase";
+        if (text == null || text.isBlank()) {
+            throw new UnfitException(field, wanted, "nothing");
+        }
+        try (PEMParser parser = new PEMParser(new StringReader(text))) {
+            // OpenSSL writes the curve before the key.
+            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
+                if ((block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block)
+                        instanceof PrivateKeyInfo key) {
+                    return new JcaPEMKeyConverter().getPrivateKey(key);
+                }
+            }
+        } catch (IOException | IllegalArgumentException | IllegalStateException unreadable) {
+            // The parser's own words may quote the key.
+            throw new UnfitException(field, wanted, "a block that cannot be read");
+        }
+        throw new UnfitException(field, wanted, "other text");
+    }
+
+    public static String of(List<X509Certificate> certificates) {
+        return certificates.stream()
+                .map(certificate -> block("CERTIFICATE", der(certificate)))
+                .collect(Collectors.joining());
+    }
+
+    /// PKCS #8.
+    static String of(PrivateKey key) {
+        return block("PRIVATE KEY", key.getEncoded());
+    }
+
+    /// As a node tells it: SHA-256 in lower-case hex.
+    public static String fingerprint(X509Certificate certificate) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(der(certificate)));
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every JDK has SHA-256", missing);
+        }
+    }
+
+    private static String block(String label, byte[] der) {
+        return "-----BEGIN " + label + "-----\n" + LINES.encodeToString(der) + "\n-----END " + label + "-----\n";
+    }
+
+    private static byte[] der(X509Certificate certificate) {
+        try {
+            return certificate.getEncoded();
+        } catch (CertificateEncodingException impossible) {
+            throw new IllegalStateException("a certificate that was read can be written", impossible);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.redisreplicaset.operator.tls;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.desired.TlsSetup;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Optional;
+
+/// The condition `TlsReady`, the most urgent truth first.
+///
+/// @param warning the Event that goes with it
+public record TlsReport(boolean isReady, String reason, String message, Optional<Reason> warning) {
+    /// Of its life. cert-manager and the operator renew with a third left, so by now a renewal has failed.
+    private static final int LAST_PART = 6;
+
+    /// @param refusal why there is no certificate to go to
+    /// @param given what the nodes' Secret holds
+    /// @param waiting what a renewal waits for
+    /// @param present the setups of the pods
+    public static TlsReport of(
+            Optional<String> refusal,
+            Optional<Credentials> given,
+            Optional<String> waiting,
+            TlsSetup wanted,
+            Collection<TlsSetup> present,
+            Instant now) {
+        if (refusal.isPresent() || given.isEmpty()) {
+            String kept = given.map(old -> "; the nodes keep their certificate, which ends at " + old.notAfter())
+                    .orElse("; no node gets TLS until then");
+            return warning(false, Reason.CERTIFICATE_REJECTED, refusal.orElse("There is no certificate") + kept);
+        }
+        if (waiting.isPresent()) {
+            return new TlsReport(false, "Pending", waiting.get(), Optional.empty());
+        }
+        if (!present.stream().allMatch(wanted::equals)) {
+            String message = "Rolling updates take the nodes to replicaset-tls "
+                    + wanted.mode().directive() + " and tls-auth-clients "
+                    + wanted.clientAuth().directive();
+            return new TlsReport(false, "Migrating", message, Optional.empty());
+        }
+        Instant end = given.get().notAfter();
+        Duration life = Duration.between(Credentials.begin(given.get().leaf()), end);
+        String message = "The certificate ends at " + end;
+        return now.plus(life.dividedBy(LAST_PART)).isAfter(end)
+                ? warning(true, Reason.CERTIFICATE_EXPIRING, message + ", and was not renewed")
+                : new TlsReport(true, "CertificateInForce", message, Optional.empty());
+    }
+
+    private static TlsReport warning(boolean isReady, Reason reason, String message) {
+        return new TlsReport(isReady, reason.word(), message, Optional.of(reason));
+    }
+
+    public SetCondition condition(Instant now, long generation) {
+        ConditionStatus status = isReady ? ConditionStatus.TRUE : ConditionStatus.FALSE;
+        return new SetCondition(
+                ConditionType.TLS_READY, status, reason, message, now.truncatedTo(ChronoUnit.SECONDS), generation);
+    }
+}

@@ -1,0 +1,147 @@
+package io.redisreplicaset.operator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.api.TlsStatus;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.tls.TestCertificates;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+
+/// What only a cluster shows of TLS: a kubelet renews files under running nodes, and rolling updates change the mode.
+final class TlsE2E {
+    @RegisterExtension
+    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+
+    private static final String QUORUM = "durability: Quorum, terminationGracePeriodSeconds: 5";
+
+    @Test
+    void a_set_with_tls_changes_its_ca_under_an_open_connection_and_fails_over()
+            throws IOException, InterruptedException {
+        UserSet set = CLUSTER.set("sealed").apply("{" + QUORUM + ", tls: {}}").awaitRunning(3);
+        BoundApplication application = new BoundApplication(CLUSTER, "sealed");
+        await().atMost(UserSet.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> application.told("uri").startsWith("rediss:"));
+        String authority = application.told("ca.crt");
+        TlsStatus first = tls(set);
+        List<String> pods = set.podUids();
+
+        try (PacedWriter writer = application.writer()) {
+            awaitAWrite(writer);
+            assertRefusesPlain(set);
+            int reconnects = writer.reconnects();
+
+            CLUSTER.kubectl("delete", "secret", "sealed-tls-ca");
+            CLUSTER.kubectl("annotate", "rrs", "sealed", "look=now");
+            await().atMost(UserSet.PATIENCE)
+                    .until(() -> !application.told("ca.crt").contains(authority));
+            awaitReason(set, "CertificateInForce");
+            awaitAWrite(writer);
+
+            assertThat(tls(set).certificate()).isNotEqualTo(first.certificate());
+            assertThat(writer.reconnects()).isEqualTo(reconnects);
+            assertThat(set.podUids()).isEqualTo(pods);
+            assertThat(CLUSTER.operator().metric("rrs_operator_set_certificate_expiry_timestamp_seconds"))
+                    .isGreaterThanOrEqualTo(tls(set).notAfter().getEpochSecond());
+
+            killTheMaster(set, writer);
+            assertThat(writer.lost()).isEmpty();
+        }
+    }
+
+    /// Some five minutes: `-Drrs.e2e.migration=true`.
+    @Test
+    @EnabledIfSystemProperty(named = "rrs.e2e.migration", matches = "true")
+    void a_running_set_goes_to_tls_and_back_and_outlives_its_secret() throws IOException, InterruptedException {
+        UserSet set = CLUSTER.set("moving").apply("{" + QUORUM + "}").awaitRunning(3);
+        BoundApplication application = new BoundApplication(CLUSTER, "moving");
+        await().atMost(UserSet.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> application.told("uri").startsWith("redis:"));
+        List<String> pods = set.podUids();
+
+        try (PacedWriter writer = application.writer()) {
+            set.patch("{\"tls\": {\"secretName\": \"mine\"}}");
+            awaitReason(set, "CertificateRejected");
+            assertThat(set.awaitRunning(3).podUids()).isEqualTo(pods);
+
+            Map<String, String> files = new TestCertificates(Instant.now())
+                    .issue(application.told("host"))
+                    .files();
+            CLUSTER.client()
+                    .resource(TlsSecret.holding(set.resource().get(), "mine", files))
+                    .create();
+            await().atMost(UserSet.PATIENCE.multipliedBy(3))
+                    .ignoreExceptions()
+                    .until(() -> tls(set).mode() == TlsMode.REQUIRED);
+            assertRefusesPlain(set.awaitRunning(3));
+            report("plain to TLS", writer);
+
+            CLUSTER.kubectl("delete", "secret", "mine");
+            CLUSTER.kubectl("annotate", "rrs", "moving", "look=now");
+            awaitReason(set, "CertificateRejected");
+            killTheMaster(set, writer);
+
+            set.awaitRunning(3).patch("{\"tls\": null}");
+            await().atMost(UserSet.PATIENCE.multipliedBy(3))
+                    .until(() -> set.status().tls() == null);
+            set.awaitRunning(3);
+            report("TLS to plain", writer);
+            assertThat(application.binding()).doesNotContainKey("ca.crt");
+            assertThat(writer.lost()).isEmpty();
+        }
+    }
+
+    private static void killTheMaster(UserSet set, PacedWriter writer) throws IOException, InterruptedException {
+        String master = set.master();
+        writer.takeLongestGap();
+        CLUSTER.signal(CLUSTER.namespace(), master, "KILL");
+        await().atMost(UserSet.PATIENCE).until(() -> !master.equals(set.master()));
+        report("kill -9 with TLS", writer);
+    }
+
+    private static void report(String what, PacedWriter writer) {
+        awaitAWrite(writer);
+        System.out.printf(
+                "figure  %-22s longest gap of writes, ms: %d; connections lost so far: %d; writes: %d%n",
+                what, writer.takeLongestGap().toMillis(), writer.reconnects(), writer.acknowledgedCount());
+    }
+
+    private static void assertRefusesPlain(UserSet set) {
+        assertThatThrownBy(() -> {
+                    try (Jedis plain = new Jedis(set.masterDoor())) {
+                        plain.auth(set.password());
+                    }
+                })
+                .isInstanceOf(JedisException.class);
+    }
+
+    private static void awaitAWrite(PacedWriter writer) {
+        int before = writer.acknowledgedCount();
+        await().atMost(UserSet.PATIENCE).until(() -> writer.acknowledgedCount() > before);
+    }
+
+    private static void awaitReason(UserSet set, String reason) {
+        await().atMost(UserSet.PATIENCE)
+                .untilAsserted(() -> assertThat(set.status().conditions())
+                        .anyMatch(each -> each.type() == ConditionType.TLS_READY
+                                && each.reason().equals(reason)));
+    }
+
+    private static TlsStatus tls(UserSet set) {
+        return Objects.requireNonNull(set.status().tls(), "status.tls");
+    }
+}

@@ -1,0 +1,178 @@
+package io.redisreplicaset.operator.coordinator;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.UnixSignal;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.Pem;
+import io.redisreplicaset.operator.tls.TestCertificates;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.Fact;
+import io.redisreplicaset.operator.topology.NodeStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The operator's link to a node that takes nothing but TLS, and only from those who show a certificate.
+final class NodeTlsIT {
+    private static final TestCertificates AUTHORITY = new TestCertificates(Instant.now());
+    private static final Credentials FIRST = AUTHORITY.issue();
+
+    private static Path folder;
+    private static RealNode node;
+
+    private final List<NodeLink> links = new ArrayList<>();
+
+    @BeforeAll
+    static void startNode(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        give(FIRST);
+        List<String> words = new ArrayList<>(List.of("--replicaset-tls", "required", "--tls-auth-clients", "yes"));
+        words.addAll(List.of("--tls-cert-file", folder.resolve("tls.crt").toString()));
+        words.addAll(List.of("--tls-key-file", folder.resolve("tls.key").toString()));
+        words.addAll(List.of("--tls-ca-cert-file", folder.resolve("ca.crt").toString()));
+        node = RealNode.start(
+                folder, FreePorts.inARow(1), new FakeRuntime().setId(), "cache-0", words.toArray(String[]::new));
+    }
+
+    private static void give(Credentials credentials) throws IOException {
+        for (Map.Entry<String, String> file : credentials.files().entrySet()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+        }
+    }
+
+    @AfterAll
+    static void endNode() {
+        node.kill();
+    }
+
+    @BeforeEach
+    void awaitTheFirstCertificate() throws IOException {
+        give(FIRST);
+        awaitShowing(link(Optional.of(FIRST)), FIRST);
+    }
+
+    @AfterEach
+    void close() {
+        links.forEach(NodeLink::close);
+    }
+
+    @Test
+    void a_node_is_fenced_over_tls_and_a_watch_tells_of_it_long_before_the_next_poll() {
+        NodeLink watching = link(Optional.of(FIRST), Duration.ofMinutes(10));
+        awaitStatus(watching, status -> status.promisedEpoch() == 0);
+        NodeLink steering = links.getFirst();
+
+        await().atMost(ofSeconds(20)).until(() -> {
+            steering.run(NodeCommand.fence(new FakeRuntime().setId(), "me", new Action.Fence("cache-0", 3)));
+            return steering.status()
+                    .known()
+                    .filter(status -> status.hasPromised(3, "me"))
+                    .isPresent();
+        });
+
+        awaitStatus(watching, status -> status.hasPromised(3, "me"));
+    }
+
+    @Test
+    void a_node_tells_which_files_it_has_read() throws IOException {
+        Credentials next = AUTHORITY
+                .issue()
+                .trusting(List.of(
+                        FIRST.authorities().getFirst(),
+                        new TestCertificates(Instant.now())
+                                .issue()
+                                .authorities()
+                                .getFirst()));
+
+        give(next);
+
+        awaitShowing(links.getFirst(), next);
+    }
+
+    @Test
+    void a_node_of_another_ca_is_not_believed_and_a_plain_link_is_refused() {
+        NodeLink foreign = link(Optional.of(new TestCertificates(Instant.now()).issue()));
+        NodeLink plain = link(Optional.empty());
+
+        awaitUnknown(foreign, "TLS: ");
+        await().atMost(ofSeconds(20)).until(plain::wasAsked);
+        assertThat(plain.status().known()).isEmpty();
+    }
+
+    @Test
+    void a_frozen_node_is_unknown_as_soon_as_without_tls_and_its_link_closes_at_once() {
+        NodeLink link = links.getFirst();
+        node.send(UnixSignal.STOP);
+        try {
+            awaitUnknown(link, "no TLS handshake within 300 ms");
+            link.close();
+        } finally {
+            node.send(UnixSignal.CONT);
+        }
+    }
+
+    private NodeLink link(Optional<Credentials> credentials) {
+        return link(credentials, ofMillis(250));
+    }
+
+    private NodeLink link(Optional<Credentials> credentials, Duration poll) {
+        Optional<SSLContext> context = credentials.map(Credentials::context);
+        FakeRuntime runtime = new FakeRuntime() {
+            @Override
+            public Optional<SSLContext> tls(String name) {
+                return context;
+            }
+        };
+        NodeLink link = new NodeLink(
+                "cache-0", new Address("127.0.0.1", node.port()), runtime, poll, new SteadyClock(), () -> {});
+        links.add(link);
+        link.start();
+        return link;
+    }
+
+    private static void awaitShowing(NodeLink link, Credentials files) {
+        Set<String> trusted = files.authorities().stream().map(Pem::fingerprint).collect(Collectors.toSet());
+        awaitStatus(
+                link,
+                status -> status.certificates().own().equals(Pem.fingerprint(files.leaf()))
+                        && Set.copyOf(status.certificates().trusted()).equals(trusted));
+    }
+
+    private static void awaitStatus(NodeLink link, Predicate<NodeStatus> wanted) {
+        await().atMost(ofSeconds(60))
+                .untilAsserted(() -> assertThat(link.status().known())
+                        .as("%s", link.status())
+                        .hasValueSatisfying(status -> assertThat(status).matches(wanted)));
+    }
+
+    private static void awaitUnknown(NodeLink link, String why) {
+        await().atMost(ofSeconds(20))
+                .until(
+                        link::status,
+                        fact -> fact instanceof Fact.Unknown<NodeStatus>(String said, Instant _)
+                                && said.startsWith(why));
+    }
+}

@@ -1,0 +1,131 @@
+package io.redisreplicaset.operator.desired;
+
+import static io.redisreplicaset.operator.api.TlsMode.ALLOWED;
+import static io.redisreplicaset.operator.api.TlsMode.NO;
+import static io.redisreplicaset.operator.api.TlsMode.PREFERRED;
+import static io.redisreplicaset.operator.api.TlsMode.REQUIRED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.ClientAuth;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.api.TlsSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class TlsSetupTest {
+    private static final RedisReplicaSet SET = SpecYaml.set("cache", "tls: {}");
+
+    private static TlsSetup in(TlsMode mode) {
+        return new TlsSetup(mode, ClientAuth.NONE);
+    }
+
+    private static List<TlsSetup> pods(TlsMode... modes) {
+        return Stream.of(modes).map(TlsSetupTest::in).toList();
+    }
+
+    private static Pod pod(TlsSetup setup) {
+        return NodePods.pod(SET, 0, NodeRole.MASTER, "image", setup);
+    }
+
+    @Test
+    void a_new_set_begins_where_it_ends() {
+        assertThat(in(REQUIRED).nextFrom(List.of(), true)).isEqualTo(in(REQUIRED));
+        assertThat(TlsSetup.wantedBy(SpecYaml.spec("tls: {allowPlain: true}"))).isEqualTo(in(PREFERRED));
+    }
+
+    @Test
+    void no_two_pods_are_ever_two_modes_apart_whatever_the_user_and_the_secret_do() {
+        Random random = new Random(13);
+        List<TlsSetup> goals = pods(NO, PREFERRED, REQUIRED);
+        List<TlsSetup> present = new ArrayList<>(pods(NO, NO, NO));
+        for (int change = 0; change < 500; change++) {
+            TlsSetup goal = goals.get(random.nextInt(goals.size()));
+            boolean isCertified = random.nextInt(4) > 0;
+            int replacements = random.nextInt(12);
+            for (int i = 0; i < replacements; i++) {
+                present.removeFirst();
+                TlsSetup next = goal.nextFrom(present, isCertified);
+                assertThat(present).allMatch(other -> other.mode().towards(next.mode()) == next.mode());
+                present.add(next);
+            }
+            if (isCertified && replacements >= 9) {
+                assertThat(present).containsOnly(goal);
+            }
+        }
+    }
+
+    @Test
+    void without_a_sound_certificate_a_step_is_finished_and_none_is_begun() {
+        TlsSetup asking = new TlsSetup(REQUIRED, ClientAuth.REQUIRED);
+
+        assertThat(in(REQUIRED).nextFrom(pods(NO, NO), false)).isEqualTo(TlsSetup.PLAIN);
+        assertThat(in(REQUIRED).nextFrom(pods(ALLOWED, PREFERRED), false)).isEqualTo(in(PREFERRED));
+        assertThat(asking.nextFrom(pods(REQUIRED), false)).isEqualTo(in(REQUIRED));
+        assertThat(asking.nextFrom(List.of(in(REQUIRED), asking), false)).isEqualTo(asking);
+        assertThat(TlsSetup.PLAIN.nextFrom(pods(REQUIRED), false)).isEqualTo(in(PREFERRED));
+    }
+
+    @Test
+    void a_plain_set_that_loses_all_pods_does_not_wait_for_a_certificate() {
+        RedisReplicaSetStatus begun =
+                RedisReplicaSetStatus.empty().toBuilder().rootEpoch(1).build();
+
+        assertThat(TlsSetup.present(List.of(), begun, false)).containsExactly(TlsSetup.PLAIN);
+        assertThat(TlsSetup.present(List.of(), begun, true)).isEmpty();
+        assertThat(TlsSetup.present(List.of(), RedisReplicaSetStatus.empty(), false))
+                .isEmpty();
+    }
+
+    @Test
+    void applications_are_told_only_what_every_pod_takes() {
+        assertThat(in(REQUIRED).isOfferedBy(pods(NO, ALLOWED))).isFalse();
+        assertThat(in(REQUIRED).isOfferedBy(pods(ALLOWED, PREFERRED))).isTrue();
+        assertThat(TlsSetup.PLAIN.isOfferedBy(pods(REQUIRED, PREFERRED))).isTrue();
+        assertThat(TlsSetup.PLAIN.isOfferedBy(pods(PREFERRED, ALLOWED))).isFalse();
+    }
+
+    @Test
+    void a_pod_tells_its_setup_and_each_setup_is_a_revision() {
+        List<TlsSetup> all = Stream.of(TlsMode.values())
+                .flatMap(mode -> Stream.of(ClientAuth.values()).map(auth -> new TlsSetup(mode, auth)))
+                .distinct()
+                .toList();
+
+        assertThat(all).allSatisfy(setup -> assertThat(TlsSetup.of(pod(setup))).isEqualTo(setup));
+        assertThat(all.stream().map(setup -> PodRevision.of(SET.getSpec(), "image", setup)))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void until_the_way_begins_a_pod_is_that_of_a_set_without_tls() {
+        assertThat(pod(TlsSetup.PLAIN))
+                .isEqualTo(NodePods.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.MASTER, "image"));
+    }
+
+    @Test
+    void another_secret_is_the_same_pod() {
+        RedisReplicaSet other = SpecYaml.set("cache", "tls: {secretName: mine, caSecretName: ours}");
+
+        assertThat(NodePods.pod(other, 0, NodeRole.MASTER, "image")).isEqualTo(pod(in(REQUIRED)));
+    }
+
+    @Test
+    void the_certificate_and_the_connection_secret_name_the_same_host() {
+        Map<String, String> told = TlsSecret.files(ConnectionSecret.of(SET, "secret", Optional.of("the CA")));
+
+        assertThat(told).containsEntry("ca.crt", "the CA").containsEntry("ssl", "true");
+        assertThat(told.get("uri")).startsWith("rediss://default:secret@");
+        assertThat(TlsSecret.dnsNames(SET, TlsSpec.DEFAULT))
+                .contains(told.get("host"), "cache-ro", Names.host(SET, 0).replace("cache-0", "*"));
+    }
+}

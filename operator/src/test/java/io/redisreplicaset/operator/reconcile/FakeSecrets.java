@@ -1,0 +1,40 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
+import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.Map;
+
+/// As much of a client as reads and writes Secrets.
+final class FakeSecrets {
+    final Map<String, Secret> stored = new HashMap<>();
+    boolean refusesWrites;
+
+    KubernetesClient client() {
+        return api(KubernetesClient.class, "");
+    }
+
+    /// @param subject the name or the Secret that the chain of calls has come to
+    private <T> T api(Class<T> type, Object subject) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {
+                    case "secrets", "inNamespace" -> api(MixedOperation.class, subject);
+                    case "withName", "resource" -> api(NamespaceableResource.class, arguments[0]);
+                    case "get" -> stored.get((String) subject);
+                    case "create", "update" -> write((Secret) subject);
+                    default -> throw new AssertionError(method);
+                }));
+    }
+
+    private Secret write(Secret secret) {
+        if (refusesWrites) {
+            throw new KubernetesClientException("exceeded quota");
+        }
+        stored.put(secret.getMetadata().getName(), secret);
+        return secret;
+    }
+}

@@ -1,0 +1,86 @@
+package io.redisreplicaset.operator.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.tls.Rollover.Step;
+import io.redisreplicaset.operator.topology.NodeStatus.Certificates;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class RolloverTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final TestCertificates authority = new TestCertificates(NOW);
+    private final Credentials old = authority.issue();
+    private final Credentials foreign = new TestCertificates(NOW).issue();
+    private final List<X509Certificate> both =
+            List.of(foreign.authorities().getFirst(), old.authorities().getFirst());
+
+    private static Optional<Certificates> having(Credentials files) {
+        return Optional.of(new Certificates(
+                Pem.fingerprint(files.leaf()),
+                files.authorities().stream().map(Pem::fingerprint).toList()));
+    }
+
+    private static Step next(
+            Credentials given, Credentials wanted, Optional<Certificates> first, Optional<Certificates> second) {
+        return new Rollover(given, wanted, Map.of("cache-0", first, "cache-1", second), NOW).next();
+    }
+
+    private static void assertGives(Step step, Credentials files) {
+        assertThat(step)
+                .isInstanceOfSatisfying(
+                        Step.Give.class, give -> assertThat(give.next()).isEqualTo(files));
+    }
+
+    @Test
+    void a_certificate_of_the_same_ca_waits_for_nobody() {
+        Credentials renewed = authority.issue();
+
+        assertGives(next(old, renewed, having(old), Optional.empty()), renewed);
+    }
+
+    @Test
+    void a_renewal_is_done_when_all_that_answer_have_it() {
+        Credentials renewed = authority.issue();
+
+        assertThat(next(renewed, renewed, having(renewed), having(old)))
+                .isEqualTo(new Step.Wait("Waiting for cache-1 to read the new files"));
+        assertThat(next(renewed, renewed, having(renewed), Optional.empty())).isEqualTo(new Step.Done());
+    }
+
+    @Test
+    void a_new_ca_is_trusted_by_all_before_its_certificate_is_used() {
+        Credentials trusting = old.trusting(both);
+        Step waiting = new Step.Wait("Waiting for cache-1 to trust the new CA");
+
+        assertGives(next(old, foreign, having(old), having(old)), trusting);
+        assertThat(next(trusting, foreign, having(trusting), having(old))).isEqualTo(waiting);
+        assertThat(next(trusting, foreign, having(trusting), Optional.empty())).isEqualTo(waiting);
+        assertGives(next(trusting, foreign, having(trusting), having(trusting)), foreign.trusting(both));
+    }
+
+    @Test
+    void the_old_ca_is_trusted_until_no_node_may_show_its_certificate() {
+        Credentials showing = foreign.trusting(both);
+        Step waiting = new Step.Wait("Waiting for cache-1 to show the new certificate");
+
+        assertThat(next(showing, foreign, having(showing), having(old.trusting(both))))
+                .isEqualTo(waiting);
+        assertThat(next(showing, foreign, having(showing), Optional.empty())).isEqualTo(waiting);
+        assertGives(next(showing, foreign, having(showing), having(showing)), foreign);
+    }
+
+    @Test
+    void a_silent_node_does_not_hold_the_others_until_their_certificate_ends() {
+        Instant late = old.notAfter().minus(Rollover.LAST_CALL).plusSeconds(1);
+
+        Step step = new Rollover(old.trusting(both), foreign, Map.of("cache-0", Optional.empty()), late).next();
+
+        assertGives(step, foreign.trusting(both));
+    }
+}

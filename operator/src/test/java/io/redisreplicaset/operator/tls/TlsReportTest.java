@@ -1,0 +1,47 @@
+package io.redisreplicaset.operator.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ClientAuth;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.desired.TlsSetup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class TlsReportTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final TlsSetup WANTED = new TlsSetup(TlsMode.REQUIRED, ClientAuth.NONE);
+
+    private final Optional<Credentials> given = Optional.of(new TestCertificates(NOW).issue());
+
+    private TlsReport onDay(int day, Optional<String> waiting, TlsSetup present) {
+        return TlsReport.of(Optional.empty(), given, waiting, WANTED, List.of(present), NOW.plus(Duration.ofDays(day)));
+    }
+
+    @Test
+    void a_refusal_says_how_long_the_nodes_can_go_on() {
+        TlsReport report = TlsReport.of(Optional.of("why"), given, Optional.empty(), WANTED, List.of(), NOW);
+
+        assertThat(report.isReady()).isFalse();
+        assertThat(report.warning()).contains(Reason.CERTIFICATE_REJECTED);
+        assertThat(report.message())
+                .isEqualTo("why; the nodes keep their certificate, which ends at 2026-04-01T00:00:00Z");
+    }
+
+    @Test
+    void it_is_ready_when_all_nodes_have_the_files_and_the_mode() {
+        assertThat(onDay(0, Optional.of("cache-1"), WANTED).reason()).isEqualTo("Pending");
+        assertThat(onDay(0, Optional.empty(), TlsSetup.PLAIN).reason()).isEqualTo("Migrating");
+        assertThat(onDay(0, Optional.empty(), WANTED).isReady()).isTrue();
+    }
+
+    @Test
+    void it_warns_in_the_last_sixth_of_a_life() {
+        assertThat(onDay(74, Optional.empty(), WANTED).warning()).isEmpty();
+        assertThat(onDay(75, Optional.empty(), WANTED).warning()).contains(Reason.CERTIFICATE_EXPIRING);
+    }
+}
