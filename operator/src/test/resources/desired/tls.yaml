@@ -66,7 +66,7 @@ spec:
     - "--tls-key-file"
     - "/etc/rrs-tls/tls.key"
     - "--tls-ca-cert-file"
-    - "/etc/rrs-tls/ca.crt"
+    - "/etc/rrs-tls/trusted.crt"
     env:
     - name: "RRS_NODE_PASSWORD_FILE"
       value: "/etc/rrs/password"

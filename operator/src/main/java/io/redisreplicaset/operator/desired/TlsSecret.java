@@ -18,6 +18,9 @@ public final class TlsSecret {
     public static final String KEY = "tls.key";
     public static final String AUTHORITIES = "ca.crt";
 
+    /// What nodes trust: the CAs, and their own certificate as itself.
+    public static final String TRUSTED = "trusted.crt";
+
     /// Of a pod: which version of the files it should have. A kubelet renews the files of a pod that has changed at
     /// once, and those of the others within a minute or two.
     public static final String VERSION_ANNOTATION = RedisReplicaSet.GROUP + "/tls-files";

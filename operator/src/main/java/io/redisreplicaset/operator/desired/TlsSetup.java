@@ -120,7 +120,7 @@ public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
                         List.of(CLIENT_AUTH, clientAuth.directive()),
                         List.of("--tls-cert-file", DIRECTORY + "/" + TlsSecret.CERTIFICATE),
                         List.of("--tls-key-file", DIRECTORY + "/" + TlsSecret.KEY),
-                        List.of("--tls-ca-cert-file", DIRECTORY + "/" + TlsSecret.AUTHORITIES))
+                        List.of("--tls-ca-cert-file", DIRECTORY + "/" + TlsSecret.TRUSTED))
                 .flatMap(List::stream)
                 .toList();
     }

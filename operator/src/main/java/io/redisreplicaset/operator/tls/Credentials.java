@@ -54,7 +54,14 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
         return Map.of(
                 TlsSecret.CERTIFICATE, Pem.of(chain),
                 TlsSecret.KEY, Pem.of(key),
-                TlsSecret.AUTHORITIES, Pem.of(authorities));
+                TlsSecret.AUTHORITIES, Pem.of(authorities),
+                TlsSecret.TRUSTED, Pem.of(trusted()));
+    }
+
+    /// The leaf is trusted as itself, which Java does whatever its date. Whoever shows it holds the set's own key, and
+    /// a failover must not depend on a renewal.
+    private List<X509Certificate> trusted() {
+        return Stream.concat(authorities.stream(), Stream.of(leaf())).distinct().toList();
     }
 
     public X509Certificate leaf() {
@@ -121,8 +128,7 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
         }
     }
 
-    /// For connections to the nodes. The leaf is trusted as itself too: whoever shows it holds the operator's own key,
-    /// and a failover must not depend on its date.
+    /// For connections to the nodes.
     public SSLContext context() {
         try {
             KeyStore own = emptyStore();
@@ -130,9 +136,8 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, new char[0]);
             KeyStore trusted = emptyStore();
-            trusted.setCertificateEntry("own", leaf());
-            for (X509Certificate authority : authorities) {
-                trusted.setCertificateEntry(Pem.fingerprint(authority), authority);
+            for (X509Certificate each : trusted()) {
+                trusted.setCertificateEntry(Pem.fingerprint(each), each);
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trusted);

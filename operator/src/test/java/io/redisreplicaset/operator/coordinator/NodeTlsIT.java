@@ -52,7 +52,7 @@ final class NodeTlsIT {
         List<String> words = new ArrayList<>(List.of("--replicaset-tls", "required", "--tls-auth-clients", "yes"));
         words.addAll(List.of("--tls-cert-file", folder.resolve("tls.crt").toString()));
         words.addAll(List.of("--tls-key-file", folder.resolve("tls.key").toString()));
-        words.addAll(List.of("--tls-ca-cert-file", folder.resolve("ca.crt").toString()));
+        words.addAll(List.of("--tls-ca-cert-file", folder.resolve("trusted.crt").toString()));
         node = RealNode.start(
                 folder, FreePorts.inARow(1), new FakeRuntime().setId(), "cache-0", words.toArray(String[]::new));
     }
@@ -113,6 +113,15 @@ final class NodeTlsIT {
     }
 
     @Test
+    void a_certificate_that_has_ended_still_opens_links_within_the_set() throws IOException {
+        Credentials ended = new TestCertificates(Instant.now().minus(Duration.ofDays(100))).issue();
+
+        give(ended);
+
+        awaitShowing(link(Optional.of(ended)), ended);
+    }
+
+    @Test
     void a_node_of_another_ca_is_not_believed_and_a_plain_link_is_refused() {
         NodeLink foreign = link(Optional.of(new TestCertificates(Instant.now()).issue()));
         NodeLink plain = link(Optional.empty());
@@ -158,7 +167,7 @@ final class NodeTlsIT {
         awaitStatus(
                 link,
                 status -> status.certificates().own().equals(Pem.fingerprint(files.leaf()))
-                        && Set.copyOf(status.certificates().trusted()).equals(trusted));
+                        && status.certificates().trusted().containsAll(trusted));
     }
 
     private static void awaitStatus(NodeLink link, Predicate<NodeStatus> wanted) {
