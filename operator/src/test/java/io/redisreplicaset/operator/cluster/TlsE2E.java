@@ -55,7 +55,7 @@ final class TlsE2E {
             assertThat(writer.reconnects()).isEqualTo(reconnects);
             assertThat(set.podUids()).isEqualTo(pods);
             assertThat(CLUSTER.operator().metric("rrs_operator_set_certificate_expiry_timestamp_seconds"))
-                    .isGreaterThanOrEqualTo(tls(set).notAfter().getEpochSecond());
+                    .isGreaterThanOrEqualTo((double) tls(set).notAfter().getEpochSecond());
 
             killTheMaster(set, writer);
             assertThat(writer.lost()).isEmpty();

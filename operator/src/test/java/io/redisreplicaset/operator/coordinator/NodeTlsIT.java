@@ -37,9 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The operator's link to a node that takes nothing but TLS, and only from those who show a certificate.
 final class NodeTlsIT {
-    private static final TestCertificates AUTHORITY = new TestCertificates(Instant.now());
-    private static final Credentials FIRST = AUTHORITY.issue();
-
+    private static TestCertificates authority;
+    private static Credentials first;
     private static Path folder;
     private static RealNode node;
 
@@ -48,7 +47,9 @@ final class NodeTlsIT {
     @BeforeAll
     static void startNode(@TempDir Path temporary) throws IOException {
         folder = temporary;
-        give(FIRST);
+        authority = new TestCertificates(Instant.now());
+        first = authority.issue();
+        give(first);
         List<String> words = new ArrayList<>(List.of("--replicaset-tls", "required", "--tls-auth-clients", "yes"));
         words.addAll(List.of("--tls-cert-file", folder.resolve("tls.crt").toString()));
         words.addAll(List.of("--tls-key-file", folder.resolve("tls.key").toString()));
@@ -70,8 +71,8 @@ final class NodeTlsIT {
 
     @BeforeEach
     void awaitTheFirstCertificate() throws IOException {
-        give(FIRST);
-        awaitShowing(link(Optional.of(FIRST)), FIRST);
+        give(first);
+        awaitShowing(link(Optional.of(first)), first);
     }
 
     @AfterEach
@@ -81,7 +82,7 @@ final class NodeTlsIT {
 
     @Test
     void a_node_is_fenced_over_tls_and_a_watch_tells_of_it_long_before_the_next_poll() {
-        NodeLink watching = link(Optional.of(FIRST), Duration.ofMinutes(10));
+        NodeLink watching = link(Optional.of(first), Duration.ofMinutes(10));
         awaitStatus(watching, status -> status.promisedEpoch() == 0);
         NodeLink steering = links.getFirst();
 
@@ -98,10 +99,10 @@ final class NodeTlsIT {
 
     @Test
     void a_node_tells_which_files_it_has_read() throws IOException {
-        Credentials next = AUTHORITY
+        Credentials next = authority
                 .issue()
                 .trusting(List.of(
-                        FIRST.authorities().getFirst(),
+                        first.authorities().getFirst(),
                         new TestCertificates(Instant.now())
                                 .issue()
                                 .authorities()
