@@ -62,7 +62,7 @@ final class TlsE2E {
         }
     }
 
-    /// Some five minutes: `-Drrs.e2e.migration=true`.
+    /// Some three minutes: `-Drrs.e2e.migration=true`.
     @Test
     @EnabledIfSystemProperty(named = "rrs.e2e.migration", matches = "true")
     void a_running_set_goes_to_tls_and_back_and_outlives_its_secret() throws IOException, InterruptedException {
