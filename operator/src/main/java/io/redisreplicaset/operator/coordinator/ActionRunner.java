@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +31,14 @@ final class ActionRunner {
     private final NodeLinks links;
     private final InstantSource clock;
     private final Runnable news;
+    private final Consumer<Action> worked;
     private final Executor executor;
 
     private final Set<Action> inFlight = new HashSet<>();
     private final Map<Action, Instant> restingUntil = new HashMap<>();
 
     /// @param news run by the thread of an action that ended, before [#isIdle] can say so: it asks nothing of this
+    /// @param worked told of each action that ended without a failure
     /// @param executor runs the actions; where it is the caller's own thread, they have ended when [#begin] has
     ActionRunner(
             String coordinator,
@@ -43,12 +46,14 @@ final class ActionRunner {
             NodeLinks links,
             InstantSource clock,
             Runnable news,
+            Consumer<Action> worked,
             Executor executor) {
         this.coordinator = coordinator;
         this.runtime = runtime;
         this.links = links;
         this.clock = clock;
         this.news = news;
+        this.worked = worked;
         this.executor = executor;
     }
 
@@ -86,6 +91,7 @@ final class ActionRunner {
         Instant begun = clock.instant();
         try {
             rest = carryOut(action);
+            worked.accept(action);
             if (LOG.isDebugEnabled()) {
                 long millis = Duration.between(begun, clock.instant()).toMillis();
                 LOG.debug("{}: {} took {} ms", runtime.intent().setName(), words(action), millis);

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.topology.Deadlines;
 import io.redisreplicaset.operator.topology.Happenings;
 import io.redisreplicaset.operator.topology.Happenings.LastSeen;
 import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.ObservedSet;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -55,10 +56,12 @@ public final class SetCoordinator implements AutoCloseable {
     private final SetView setView;
     private final ActionRunner actions;
     private final RepeatedEvents events;
+    private final FailoverStopwatch stopwatch;
     private CoordinatorMemory memory;
     private SetRecord record;
     private final Map<String, LastSeen> lastSeen = new HashMap<>();
     private @Nullable SetIntent lastIntent;
+    private volatile @Nullable ClusterView lastView;
     private boolean hasLooked;
     private volatile boolean isSettling;
     private volatile boolean isClosed;
@@ -76,7 +79,8 @@ public final class SetCoordinator implements AutoCloseable {
         this.wake = wake;
         this.links = new NodeLinks(runtime, clock, this::tellNews);
         this.setView = new SetView(links);
-        this.actions = new ActionRunner(id, runtime, links, clock, this::tellNews, executor);
+        this.stopwatch = new FailoverStopwatch(runtime::timed);
+        this.actions = new ActionRunner(id, runtime, links, clock, this::tellNews, this::worked, executor);
         this.events = new RepeatedEvents(clock);
         this.memory = CoordinatorMemory.fresh(id, clock.instant());
         this.record = SetRecord.initial("");
@@ -88,6 +92,22 @@ public final class SetCoordinator implements AutoCloseable {
         if (!isSettling) {
             wake.run();
         }
+    }
+
+    private void worked(Action action) {
+        stopwatch.carriedOut(action, clock.instant());
+    }
+
+    /// The last view, with the nodes' latest answers in it, for those who only look on. Nobody is asked, and nobody is
+    /// waited for. Empty before the first look.
+    public Optional<ClusterView> glance() {
+        return Optional.ofNullable(lastView).map(view -> {
+            List<ObservedNode> nodes = view.observed().nodes().stream()
+                    .map(node -> node.saying(links.status(node.name())))
+                    .toList();
+            ObservedSet observed = new ObservedSet(nodes, view.observed().endpoint());
+            return new ClusterView(view.record(), observed, view.intent(), clock.instant());
+        });
     }
 
     /// Steps until nothing can be done without waiting for long.
@@ -148,6 +168,7 @@ public final class SetCoordinator implements AutoCloseable {
         Instant now = clock.instant();
         ClusterView view = new ClusterView(
                 record, setView.look(nodes, runtime.masterEndpoint(), record, now), runtime.intent(), now);
+        lastView = view;
         tellHappenings(view);
         return view;
     }
@@ -191,7 +212,7 @@ public final class SetCoordinator implements AutoCloseable {
         // Last, since this thread does it itself: the others are under way meanwhile.
         for (Action action : step.actions()) {
             if (action instanceof Action.SaveRecord save) {
-                save(save, step);
+                save(save, step, view.now());
                 news.tell();
             }
         }
@@ -202,14 +223,16 @@ public final class SetCoordinator implements AutoCloseable {
         return Stream.concat(waits, own).min(Instant::compareTo);
     }
 
-    private void save(Action.SaveRecord save, FailoverStep step) {
+    private void save(Action.SaveRecord save, FailoverStep step, Instant decidedAt) {
         Instant begun = clock.instant();
         Optional<SetRecord> stored = runtime.save(save.expectedVersion(), save.record(), step);
         long millis = Duration.between(begun, clock.instant()).toMillis();
         LOG.debug("{}: saving \"{}\" took {} ms", runtime.intent().setName(), step.phaseReason(), millis);
         if (stored.isPresent()) {
+            SetRecord before = record;
             record = stored.get();
             save.events().forEach(runtime::tell);
+            stopwatch.stored(before, save, step.actions(), decidedAt, clock.instant());
         } else {
             // Somebody was faster: read again, think again.
             record = runtime.record();

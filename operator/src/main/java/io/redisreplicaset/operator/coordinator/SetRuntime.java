@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -65,6 +66,9 @@ public interface SetRuntime {
 
     /// Log, event and metric. Never fails.
     void tell(Action.Emit event);
+
+    /// A failover or switchover of this coordinator has ended. For people and metrics; never fails, never blocks.
+    default void timed(FailoverTimeline timeline) {}
 
     /// A node was asked for its status. For metrics; never fails.
     default void asked(boolean answered, Duration took) {}

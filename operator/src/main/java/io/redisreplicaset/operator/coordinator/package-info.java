@@ -32,6 +32,7 @@
 /// | `NodeStatusReader` | a node's own words as the status that decisions rest on |
 /// | `News`, `StatusNews` | something was learnt; whether that can change a decision |
 /// | `RepeatedEvents` | what holds for long is told once, and again after a while |
+/// | `FailoverStopwatch` | how long each stage of a failover took |
 /// | [SteadyClock] | time that never jumps |
 /// | [ProfileKeeper], [ProfileStore] | brings settings, users and passwords to the nodes; where they are kept |
 @NullMarked

@@ -29,6 +29,12 @@ public record ObservedNode(
         Fact<NodeStatus> status,
         Optional<Refusal> refusal,
         Optional<Trouble> trouble) {
+    /// The same node with another answer.
+    public ObservedNode saying(Fact<NodeStatus> answer) {
+        return new ObservedNode(
+                name, address, deleting, readySince, seenSince, restarted, revision, label, answer, refusal, trouble);
+    }
+
     public boolean isReady() {
         return readySince.isPresent();
     }

@@ -28,6 +28,7 @@
 /// | [Action] | the one vocabulary that both runtimes carry out |
 /// | [Wish] | what needs a new epoch, which only the machine in `failover` grants |
 /// | [Happenings] | what happened between two looks, for those who read events |
+/// | [FailoverTimeline] | where the time of a failover went, for people and metrics |
 @NullMarked
 package io.redisreplicaset.operator.topology;
 

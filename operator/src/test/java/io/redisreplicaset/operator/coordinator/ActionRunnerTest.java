@@ -38,6 +38,7 @@ final class ActionRunnerTest {
             new NodeLinks(runtime, clock, () -> {}),
             clock,
             ended::release,
+            _ -> {},
             ActionRunner.ofThreads(runtime));
 
     @Test
@@ -122,6 +123,7 @@ final class ActionRunnerTest {
                     }
                     told.set(true);
                 },
+                _ -> {},
                 ActionRunner.ofThreads(runtime));
         mayEnd.release();
 

@@ -1,0 +1,157 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Span;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Stage;
+import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.Voter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Times the stages of a failover or switchover from what the coordinator stores and carries out. Only attempts that
+/// this coordinator began are timed: another one's clock is not comparable. Any thread may call.
+final class FailoverStopwatch {
+    private final Consumer<FailoverTimeline> listener;
+    private @Nullable Lap lap;
+
+    /// @param listener told once of each attempt; it must not block
+    FailoverStopwatch(Consumer<FailoverTimeline> listener) {
+        this.listener = listener;
+    }
+
+    /// A record was stored.
+    ///
+    /// @param alongside all actions of the step that decided so
+    synchronized void stored(
+            SetRecord before, Action.SaveRecord save, List<Action> alongside, Instant decidedAt, Instant storedAt) {
+        Optional<Attempt> open = save.record().attempt();
+        Lap running = lap;
+        if (running != null && isOf(before.attempt(), running.attempt.epoch())) {
+            if (isOf(open, running.attempt.epoch())) {
+                running.goOn(open.orElseThrow(), save, decidedAt, storedAt);
+            } else {
+                end(running, save, alongside, decidedAt);
+            }
+        }
+        if (open.isPresent() && !isOf(before.attempt(), open.get().epoch())) {
+            // Clients were never led to the last master: its time line ends without that stage.
+            if (lap != null && lap.isPromoted) {
+                tell(lap);
+            }
+            lap = open.get().kind().replacesMaster() ? new Lap(open.get()) : null;
+        }
+    }
+
+    /// An action has worked. Clients are led while the record is stored, so either may end first.
+    synchronized void carriedOut(Action action, Instant at) {
+        Lap running = lap;
+        if (running != null && running.isRoutedBy(action)) {
+            running.routedAt = at;
+            if (running.isPromoted) {
+                running.pass(Stage.ROUTE, at);
+                tell(running);
+            }
+        }
+    }
+
+    private static boolean isOf(Optional<Attempt> attempt, long epoch) {
+        return attempt.filter(known -> known.epoch() == epoch).isPresent();
+    }
+
+    private void end(Lap running, Action.SaveRecord save, List<Action> alongside, Instant at) {
+        running.pass(running.isSelected() ? Stage.PROMOTE : Stage.FENCE, at);
+        running.isPromoted = save.record()
+                .master()
+                .filter(master -> master.epoch() == running.attempt.epoch())
+                .isPresent();
+        if (!running.isPromoted) {
+            running.outcome = words(save);
+            tell(running);
+        } else if (running.routedAt != null || alongside.stream().noneMatch(running::isRoutedBy)) {
+            running.pass(Stage.ROUTE, running.routedAt == null ? at : running.routedAt);
+            tell(running);
+        }
+    }
+
+    private void tell(Lap ended) {
+        lap = null;
+        listener.accept(ended.timeline());
+    }
+
+    private static String words(Action.SaveRecord save) {
+        return save.events().stream().map(Action.Emit::message).collect(Collectors.joining("; "));
+    }
+
+    /// One attempt, as far as it has come.
+    private static final class Lap {
+        private final List<Span> spans = new ArrayList<>();
+        private Attempt attempt;
+        private long passedMillis;
+        private String outcome = "";
+        private boolean isPromoted;
+        private @Nullable Instant routedAt;
+
+        Lap(Attempt attempt) {
+            this.attempt = attempt;
+            spans.add(new Span(Stage.DETECT, attempt.detectMillis()));
+        }
+
+        boolean isSelected() {
+            return attempt.stage() == FailoverStage.PROMOTING;
+        }
+
+        void goOn(Attempt next, Action.SaveRecord save, Instant decidedAt, Instant storedAt) {
+            if (!isSelected() && next.stage() == FailoverStage.PROMOTING) {
+                pass(Stage.FENCE, decidedAt);
+                pass(Stage.SELECT, storedAt);
+                outcome = words(save);
+                // Not `next` itself, whose start the store may have rounded.
+                attempt = attempt.promoting(
+                        next.target().orElseThrow(), next.votersToBe().orElseThrow());
+            }
+        }
+
+        /// Counted from the start, so that the stages add up to the total however each is rounded.
+        void pass(Stage stage, Instant at) {
+            long millis = Math.max(
+                    passedMillis, Duration.between(attempt.startedAt(), at).toMillis());
+            spans.add(new Span(stage, millis - passedMillis));
+            passedMillis = millis;
+        }
+
+        boolean isRoutedBy(Action action) {
+            return isSelected()
+                    && (action instanceof Action.LeadClients(String node, long _)
+                            ? target().equals(Optional.of(node))
+                            : target().map(name -> new Action.Label(name, NodeRole.MASTER))
+                                    .filter(action::equals)
+                                    .isPresent());
+        }
+
+        private Optional<String> target() {
+            return attempt.target().map(Voter::name);
+        }
+
+        FailoverTimeline timeline() {
+            return new FailoverTimeline(
+                    attempt.epoch(),
+                    attempt.kind(),
+                    attempt.from().map(Voter::name),
+                    target().filter(_ -> isPromoted),
+                    attempt.reason(),
+                    outcome,
+                    attempt.startedAt(),
+                    spans);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.redisreplicaset.operator.topology;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Where the time of one failover or switchover went. It is for people and metrics; no decision rests on it.
+///
+/// ```
+///   last sign    judged     enough have     target       it says that     clients are
+///    of life      dead       promised      is stored     it is master      led to it
+///       │─ detect ─│── fence ───│── select ───│─── promote ───│──── route ─────│
+/// ```
+///
+/// @param from the master before; empty where there was none
+/// @param to the master after; empty where the attempt was given up
+/// @param reason why it began
+/// @param outcome why that node was chosen, or why the attempt was given up
+/// @param startedAt the end of `detect`
+/// @param spans in their order, as far as the attempt came
+public record FailoverTimeline(
+        long epoch,
+        FailoverKind kind,
+        Optional<String> from,
+        Optional<String> to,
+        String reason,
+        String outcome,
+        Instant startedAt,
+        List<Span> spans) {
+    public enum Stage {
+        DETECT("The master is silent, until the other nodes and a second witness agree that it is gone."),
+        FENCE("A new epoch is reserved, and the nodes promise to take nothing of an older one any more."),
+        SELECT("The node that holds the most is chosen, and that is stored before anybody is promoted."),
+        PROMOTE("That node is told to be master, and says that it is."),
+        ROUTE("New connections of clients are led to it.");
+
+        private final String sentence;
+
+        Stage(String sentence) {
+            this.sentence = sentence;
+        }
+
+        /// As metrics and events have it.
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public String sentence() {
+            return sentence;
+        }
+    }
+
+    public record Span(Stage stage, long millis) {}
+
+    public FailoverTimeline {
+        spans = List.copyOf(spans);
+    }
+
+    public boolean isCompleted() {
+        return to.isPresent();
+    }
+
+    public long totalMillis() {
+        return spans.stream().mapToLong(Span::millis).sum();
+    }
+
+    /// All of it in one line, which needs no other event to be understood.
+    public String sentence() {
+        String stages = spans.stream()
+                .map(span -> span.stage().word() + " " + span.millis() + " ms")
+                .collect(Collectors.joining(", "));
+        return "The " + kind.words() + " of epoch " + epoch + from.map(" from "::concat).orElse("")
+                + to.map(" to "::concat).orElse("") + " took " + totalMillis() + " ms (" + stages + "): " + reason;
+    }
+}

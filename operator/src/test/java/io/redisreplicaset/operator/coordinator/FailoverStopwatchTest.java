@@ -1,0 +1,141 @@
+package io.redisreplicaset.operator.coordinator;
+
+import static io.redisreplicaset.operator.topology.SetSketch.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Span;
+import io.redisreplicaset.operator.topology.MasterRecord;
+import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.SetSketch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class FailoverStopwatchTest {
+    private static final long EPOCH = 9;
+    private static final Action LEAD = new Action.LeadClients(SetSketch.name(1), EPOCH);
+
+    private final SetSketch set = SetSketch.running(3);
+    private final List<FailoverTimeline> told = new ArrayList<>();
+    private final FailoverStopwatch stopwatch = new FailoverStopwatch(told::add);
+    private SetRecord record = set.record;
+
+    @Test
+    void the_stages_follow_one_another_without_a_gap() {
+        begin(FailoverKind.FAILOVER, EPOCH);
+        select();
+        complete(LEAD);
+        assertThat(told).isEmpty();
+
+        stopwatch.carriedOut(LEAD, NOW.plusMillis(100));
+
+        assertThat(told.getFirst().sentence())
+                .isEqualTo("The failover of epoch 9 from " + SetSketch.name(0) + " to " + SetSketch.name(1)
+                        + " took 300 ms (detect 200 ms, fence 20 ms, select 10 ms, promote 30 ms, route 40 ms): silent");
+        assertThat(told.getFirst().outcome()).isEqualTo("holds the most");
+    }
+
+    @Test
+    void clients_may_be_led_before_the_record_is_stored_and_by_a_label() {
+        Action label = new Action.Label(SetSketch.name(1), NodeRole.MASTER);
+        begin(FailoverKind.FAILOVER, EPOCH);
+        select();
+        stopwatch.carriedOut(label, NOW.plusMillis(62));
+        stopwatch.carriedOut(new Action.Label(SetSketch.name(0), NodeRole.FENCED), NOW.plusMillis(65));
+
+        complete(label);
+        stopwatch.carriedOut(label, NOW.plusMillis(500));
+
+        assertThat(millis()).containsExactly(200L, 20L, 10L, 30L, 2L);
+    }
+
+    @Test
+    void where_clients_stay_where_they_are_there_is_nothing_to_wait_for() {
+        begin(FailoverKind.FAILOVER, EPOCH);
+        select();
+
+        complete();
+
+        assertThat(millis()).containsExactly(200L, 20L, 10L, 30L, 0L);
+    }
+
+    @Test
+    void a_failover_whose_clients_were_never_led_is_told_when_the_next_one_begins() {
+        begin(FailoverKind.FAILOVER, EPOCH);
+        select();
+        complete(LEAD);
+
+        begin(FailoverKind.FAILOVER, EPOCH + 1);
+
+        assertThat(millis()).containsExactly(200L, 20L, 10L, 30L);
+    }
+
+    @Test
+    void an_attempt_that_is_given_up_is_told_as_far_as_it_came() {
+        begin(FailoverKind.FAILOVER, EPOCH);
+
+        store(record.withAttempt(Optional.empty()), "no answer", 10_000, 10_005);
+
+        assertThat(millis()).containsExactly(200L, 10_000L);
+        assertThat(told.getFirst().isCompleted()).isFalse();
+        assertThat(told.getFirst().outcome()).isEqualTo("no answer");
+    }
+
+    @Test
+    void neither_a_first_start_nor_the_attempt_of_another_coordinator_is_timed() {
+        begin(FailoverKind.BOOTSTRAP, EPOCH);
+        select();
+        complete();
+        record = record.withAttempt(Optional.of(attempt(FailoverKind.FAILOVER, EPOCH + 1)));
+        select();
+        complete();
+
+        assertThat(told).isEmpty();
+    }
+
+    private List<Long> millis() {
+        assertThat(told).hasSize(1);
+        return told.getFirst().spans().stream().map(Span::millis).toList();
+    }
+
+    private Attempt attempt(FailoverKind kind, long epoch) {
+        return new Attempt(
+                epoch,
+                SetSketch.COORDINATOR,
+                kind,
+                FailoverStage.FENCING,
+                Optional.of(set.voter(0)),
+                Optional.empty(),
+                Optional.empty(),
+                "silent",
+                200,
+                NOW);
+    }
+
+    private void begin(FailoverKind kind, long epoch) {
+        store(record.withAttempt(Optional.of(attempt(kind, epoch))), "begun", 0, 5);
+    }
+
+    private void select() {
+        Attempt promoting = record.attempt().orElseThrow().promoting(set.voter(1), set.groupOf(0, 1, 2));
+        store(record.withTarget(promoting, 1), "holds the most", 20, 30);
+    }
+
+    private void complete(Action... alongside) {
+        store(record.withMaster(new MasterRecord(set.voter(1), record.epoch()), 1), "done", 60, 70, alongside);
+    }
+
+    private void store(SetRecord next, String words, long decidedMillis, long storedMillis, Action... alongside) {
+        var save = new Action.SaveRecord("", next, List.of(Action.emit(Reason.FAILOVER_STARTED, words)));
+        stopwatch.stored(record, save, List.of(alongside), NOW.plusMillis(decidedMillis), NOW.plusMillis(storedMillis));
+        record = next;
+    }
+}
