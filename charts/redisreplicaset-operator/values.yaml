@@ -51,6 +51,11 @@ tolerations: []
 affinity: {}
 priorityClassName: ""
 
+page:
+  # A page that shows the sets and their failovers. It listens on the pod's loopback address: use kubectl port-forward.
+  enabled: false
+  port: 8081
+
 podMonitor:
   # PodMonitors for the operator and for the data nodes. Needs the Prometheus operator's CRDs.
   enabled: false

@@ -55,6 +55,9 @@ spec:
             {{- with include "rrs.namespaces" . | fromJsonArray }}
             - --namespaces={{ join "," . }}
             {{- end }}
+            {{- if .Values.page.enabled }}
+            - --page-port={{ .Values.page.port }}
+            {{- end }}
           env:
             - name: JDK_JAVA_OPTIONS
               value: {{ .Values.javaOptions | quote }}

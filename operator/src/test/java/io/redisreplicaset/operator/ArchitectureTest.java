@@ -34,6 +34,7 @@ final class ArchitectureTest {
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api")),
+            Map.entry("page", Set.of("api", "topology")),
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
             Map.entry(
                     "reconcile",
@@ -45,6 +46,7 @@ final class ArchitectureTest {
                             "resource",
                             "desired",
                             "telemetry",
+                            "page",
                             "profile",
                             "coordinator")),
             Map.entry(
@@ -57,6 +59,7 @@ final class ArchitectureTest {
                             "resource",
                             "desired",
                             "node",
+                            "page",
                             "profile",
                             "coordinator")),
             Map.entry(
@@ -72,6 +75,7 @@ final class ArchitectureTest {
                             "telemetry",
                             "coordinator",
                             "reconcile",
+                            "page",
                             "local")));
 
     private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile"};

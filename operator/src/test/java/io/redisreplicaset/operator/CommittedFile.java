@@ -26,6 +26,11 @@ public record CommittedFile(String pathFromRoot) {
         return folder;
     }
 
+    /// The run was started with `-Drrs.regenerate`.
+    public static boolean isRegenerating() {
+        return System.getProperty(REGENERATE) != null;
+    }
+
     public Path path() {
         return repository().resolve(pathFromRoot);
     }
@@ -42,7 +47,7 @@ public record CommittedFile(String pathFromRoot) {
     ///
     /// @param test the class that calls, for the command in the message
     public void mustBe(String wanted, Class<?> test) {
-        if (System.getProperty(REGENERATE) != null) {
+        if (isRegenerating()) {
             try {
                 Files.createDirectories(path().getParent());
                 Files.writeString(path(), wanted);

@@ -77,11 +77,23 @@ final class OperatorCommand implements Callable<Integer> {
             defaultValue = "${env:RRS_PORT:-8080}")
     private int port;
 
+    @Option(
+            names = "--page-port",
+            paramLabel = "PORT",
+            description = "Port of a page that shows the sets, on the loopback address; 0 takes a free one."
+                    + " Default: no page. [RRS_PAGE_PORT]",
+            defaultValue = "${env:RRS_PAGE_PORT}")
+    private @Nullable Integer pagePort;
+
     @Override
     public Integer call() throws Exception {
         OperatorSettings settings = settings();
         String pod = Optional.ofNullable(System.getenv("HOSTNAME")).orElse("operator");
-        new OperatorProcess(settings, ClusterClient.open(), pod).run();
+        OperatorProcess process = new OperatorProcess(settings, ClusterClient.open(), pod);
+        if (pagePort != null) {
+            process.showPage(pagePort);
+        }
+        process.run();
         return 0;
     }
 
@@ -94,12 +106,19 @@ final class OperatorCommand implements Callable<Integer> {
                         spec.commandLine(), "Invalid value for --namespaces: '" + namespace + "' is no namespace");
             }
         }
-        if (port < 0 || port > MAX_PORT) {
-            throw new ParameterException(
-                    spec.commandLine(), "Invalid value for --port: wanted 0 to " + MAX_PORT + ", got " + port);
+        checkPort("--port", port);
+        if (pagePort != null) {
+            checkPort("--page-port", pagePort);
         }
         String named = dataNodeImage;
         String image = named == null || named.isBlank() ? DATA_NODE_REPOSITORY + ":" + RrsVersion.text() : named;
         return new OperatorSettings(Set.copyOf(watched), image, leaderElection, lease, leaseNamespace, port);
+    }
+
+    private void checkPort(String option, int number) {
+        if (number < 0 || number > MAX_PORT) {
+            throw new ParameterException(
+                    spec.commandLine(), "Invalid value for " + option + ": wanted 0 to " + MAX_PORT + ", got " + number);
+        }
     }
 }

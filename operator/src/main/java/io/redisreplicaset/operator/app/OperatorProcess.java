@@ -8,6 +8,8 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.coordinator.SteadyClock;
+import io.redisreplicaset.operator.page.PageServer;
+import io.redisreplicaset.operator.page.Showcase;
 import io.redisreplicaset.operator.reconcile.SetReconciler;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,7 @@ final class OperatorProcess implements AutoCloseable {
     private final Leadership leadership;
     private final Operator operator;
     private final HealthServer health;
+    private volatile @Nullable PageServer page;
 
     /// @param client is closed with the process
     /// @param pod the name of the pod that it runs in, or of whatever else there is one of
@@ -73,6 +77,18 @@ final class OperatorProcess implements AutoCloseable {
         @SuppressWarnings("resource") // It listens for as long as the process lives.
         JvmGcMetrics collections = new JvmGcMetrics();
         collections.bindTo(registry);
+    }
+
+    /// Serves the page until the process is closed: without buttons, and on loopback, where only a port-forward leads.
+    ///
+    /// @param port 0 for a free one
+    /// @return its address
+    String showPage(int port) throws IOException {
+        PageServer server = new PageServer(port, new SteadyClock());
+        page = server;
+        server.show(new Showcase(reconciler::shown, Optional.empty()));
+        LOG.info("the page is at {}", server.address());
+        return server.address();
     }
 
     void start() {
@@ -119,5 +135,6 @@ final class OperatorProcess implements AutoCloseable {
         }
         client.close();
         health.close();
+        Optional.ofNullable(page).ifPresent(PageServer::close);
     }
 }

@@ -7,12 +7,14 @@ import java.util.List;
 final class Greeting {
     private Greeting() {}
 
-    static List<String> lines(LocalOptions options, String name, Path folder) {
+    static List<String> lines(LocalOptions options, String name, Path folder, String page) {
         return List.of(
                 "Set " + name + ": port " + options.masterPort() + " leads to the master, " + options.replicaPort()
                         + " to the replicas, nodes from " + options.firstNodePort() + ".",
                 "Each node also answers as a Sentinel, from port " + options.sentinelPort(0) + ".",
                 "Data and logs: " + folder,
+                "",
+                "Open " + page + " to watch the set, and to kill, freeze or cut off a node.",
                 "",
                 "Try, in another terminal:",
                 "  redis-cli -p " + options.masterPort() + " set greeting hello",

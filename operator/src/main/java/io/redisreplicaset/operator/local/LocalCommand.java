@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,6 +55,12 @@ public final class LocalCommand implements Callable<Integer> {
     private @Nullable Integer nodePort;
 
     @Option(
+            names = "--page-port",
+            paramLabel = "PORT",
+            description = "Of the page for a browser; 0 takes a free one. Default: two above --port, or a free one")
+    private @Nullable Integer pagePort;
+
+    @Option(
             names = "--node-program",
             paramLabel = "PATH",
             description = "The data node. Default: $RRS_NODE, else the one that was built beside this program.")
@@ -79,8 +86,9 @@ public final class LocalCommand implements Callable<Integer> {
 
     private LocalOptions options() throws LocalProblem {
         int replicas = replicaPort == null ? port + 1 : replicaPort;
-        int firstNode = nodePort == null ? port + 10 : nodePort;
-        return new LocalOptions(file, folder, port, replicas, firstNode, program());
+        int firstNode = nodePort == null ? port + LocalOptions.NODE_OFFSET : nodePort;
+        OptionalInt page = pagePort == null ? OptionalInt.empty() : OptionalInt.of(pagePort);
+        return new LocalOptions(file, folder, port, replicas, firstNode, page, program());
     }
 
     private Path program() throws LocalProblem {

@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.local;
 
 import java.nio.file.Path;
+import java.util.OptionalInt;
 
 /// How a set is run on this machine. Ports are of the loopback address.
 ///
@@ -9,9 +10,13 @@ import java.nio.file.Path;
 /// @param masterPort leads to the master
 /// @param replicaPort leads to the replicas
 /// @param firstNodePort of the node with ordinal 0; the others count up from there
+/// @param pagePort of the page; empty where the user names none
 /// @param nodeProgram `rrs-node`
 public record LocalOptions(
-        Path file, Path folder, int masterPort, int replicaPort, int firstNodePort, Path nodeProgram) {
+        Path file, Path folder, int masterPort, int replicaPort, int firstNodePort, OptionalInt pagePort, Path nodeProgram) {
+    /// Unless the user says otherwise, the first node's port is so far above the master's.
+    static final int NODE_OFFSET = 10;
+
     /// A node's probes and metrics are so far above its own port.
     static final int ADMIN_OFFSET = 100;
 

@@ -55,7 +55,13 @@ final class LocalPorts {
         if (options.masterPort() == options.replicaPort()) {
             throw new LocalProblem("--port and --replica-port are both " + options.masterPort());
         }
-        for (int front : List.of(options.masterPort(), options.replicaPort())) {
+        List<Integer> fronts = new ArrayList<>(List.of(options.masterPort(), options.replicaPort()));
+        int page = options.pagePort().orElse(0);
+        if (page != 0) {
+            between("--page-port", page, LAST_PORT);
+            fronts.add(page);
+        }
+        for (int front : fronts) {
             if (front >= options.sentinelPort(0) && front <= options.sentinelPort(Bounds.MAX_REPLICAS - 1)) {
                 throw new LocalProblem(
                         "--node-port " + options.firstNodePort() + ": " + front + " is a node's Sentinel port");

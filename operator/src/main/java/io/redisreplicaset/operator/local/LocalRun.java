@@ -3,8 +3,12 @@ package io.redisreplicaset.operator.local;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.coordinator.SteadyClock;
+import io.redisreplicaset.operator.page.PageServer;
+import io.redisreplicaset.operator.page.Showcase;
 import io.redisreplicaset.operator.topology.Action;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -56,21 +60,23 @@ final class LocalRun {
     private void run(SpecFile file, RedisReplicaSet set, LocalFolder folder, StateFile state)
             throws LocalProblem, InterruptedException {
         try (FrontPort master = FrontPort.open(options.masterPort(), "--port", PATIENCE);
-                FrontPort replicas = FrontPort.open(options.replicaPort(), "--replica-port", PATIENCE)) {
+                FrontPort replicas = FrontPort.open(options.replicaPort(), "--replica-port", PATIENCE);
+                PageServer page = LocalPage.open(options, clock)) {
             LocalSet local = new LocalSet(
                     options, set, folder, state, clock, new LocalSet.Fronts(master, replicas), display::event);
             local.begin();
-            display.greet(Greeting.lines(options, set.getMetadata().getName(), folder.path()));
-            try {
-                lookAfter(file, local);
+            Settler settler = new Settler(local, clock);
+            try (NodeFaults faults = new NodeFaults(local)) {
+                page.show(new Showcase(() -> List.of(local.shown(settler::glance)), Optional.of(faults)));
+                display.greet(Greeting.lines(options, set.getMetadata().getName(), folder.path(), page.address()));
+                lookAfter(file, local, settler);
             } finally {
                 new LocalStop(local, display).stop();
             }
         }
     }
 
-    private void lookAfter(SpecFile file, LocalSet local) throws LocalProblem, InterruptedException {
-        Settler settler = new Settler(local, clock);
+    private void lookAfter(SpecFile file, LocalSet local, Settler settler) throws LocalProblem, InterruptedException {
         // The set as it was found, before anything is done about it.
         display.show(local.resource(), local.nodeLines());
         settler.start();
@@ -93,12 +99,12 @@ final class LocalRun {
     private void reread(SpecFile file, LocalSet local) {
         switch (file.read()) {
             case SpecFile.Reading.Same() -> {}
-            case SpecFile.Reading.Refused(String why) -> display.event(Action.emit(Reason.SPEC_REJECTED, why));
+            case SpecFile.Reading.Refused(String why) -> local.tell(Action.emit(Reason.SPEC_REJECTED, why));
             case SpecFile.Reading.Applied(RedisReplicaSet set) -> {
                 boolean wasPaused = local.isPaused();
                 local.apply(set);
                 if (local.isPaused() != wasPaused) {
-                    display.event(
+                    local.tell(
                             wasPaused
                                     ? Action.emit(Reason.RESUMED, "spec.paused is false: the set is looked after again")
                                     : Action.emit(Reason.PAUSED, "spec.paused is true: the set is left alone"));

@@ -14,6 +14,8 @@ import io.redisreplicaset.operator.desired.NodeCommand;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.local.StateFile.State;
+import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.page.ShownSet;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.RecordInStatus;
@@ -22,6 +24,7 @@ import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.Address;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.Disks;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.lang.management.ManagementFactory;
@@ -35,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// A set whose nodes are processes of this machine. Any thread may call.
 final class LocalSet implements SetRuntime {
@@ -54,6 +58,7 @@ final class LocalSet implements SetRuntime {
     private final Fronts fronts;
     private final ProfileFile profile;
     private final ProfileKeeper profiles;
+    private final SetJournal journal = new SetJournal();
     private volatile Runnable news = () -> {};
     private final Map<String, NodeProcess> nodes = new ConcurrentHashMap<>();
     private final Map<String, Label> labels = new ConcurrentHashMap<>();
@@ -153,6 +158,20 @@ final class LocalSet implements SetRuntime {
 
     List<NodeProcess> processes() {
         return List.copyOf(nodes.values());
+    }
+
+    Optional<NodeProcess> process(String node) {
+        return Optional.ofNullable(nodes.get(node));
+    }
+
+    /// Not made yet.
+    NodeCut cutOf(NodeProcess node) {
+        return new NodeCut(node.command().port(), setId(), folder.password(), profile::stored);
+    }
+
+    /// The set for the page.
+    ShownSet shown(Supplier<Optional<ClusterView>> view) {
+        return new ShownSet(setName(), "port " + options.masterPort(), resource(), view, journal);
     }
 
     Optional<String> label(String node) {
@@ -370,6 +389,12 @@ final class LocalSet implements SetRuntime {
 
     @Override
     public void tell(Action.Emit event) {
+        journal.add(event, clock.instant());
         events.accept(event);
+    }
+
+    @Override
+    public void timed(FailoverTimeline timeline) {
+        journal.add(timeline);
     }
 }

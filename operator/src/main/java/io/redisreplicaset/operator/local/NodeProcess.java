@@ -93,6 +93,11 @@ final class NodeProcess {
         return running == null || !running.isAlive() ? 0 : (int) running.pid();
     }
 
+    /// The process that runs, if one does.
+    Optional<ProcessHandle> handle() {
+        return Optional.ofNullable(process).filter(Process::isAlive).map(Process::toHandle);
+    }
+
     /// Another one for each process.
     String incarnation() {
         Process running = process;

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.coordinator.SetCoordinator;
 import io.redisreplicaset.operator.coordinator.SteadyClock;
 import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.ClusterView;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,11 @@ final class Settler {
     void start() {
         local.whenChanged(coordinator::tellNews);
         thread.start();
+    }
+
+    /// What the coordinator knows now.
+    Optional<ClusterView> glance() {
+        return coordinator.glance();
     }
 
     /// Our own bug, which has ended the thread; empty while it runs.

@@ -29,6 +29,8 @@
 /// | `Display`, `PlainDisplay`, `TerminalDisplay` | what the user sees; the same as lines; as a picture in a terminal |
 /// | `Greeting`, `EventLine` | the first lines; an event as a line |
 /// | `SetColumns`, `Table`, `TerminalSize` | a set as `kubectl` shows it; rows in columns; how much room there is |
+/// | `LocalPage`, `NodeFaults` | the port of the page; what its buttons do |
+/// | `Freezer`, `NodeCut` | stops a process; cuts a node off from its set |
 /// | `ProfileFile` | the settings that change while the nodes run |
 @NullMarked
 package io.redisreplicaset.operator.local;

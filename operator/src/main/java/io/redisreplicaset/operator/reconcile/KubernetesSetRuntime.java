@@ -16,12 +16,14 @@ import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.RecordInStatus;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -45,6 +47,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
     private final Commands commands;
+    private final SetJournal journal = new SetJournal();
 
     /// As it was accepted last, with the annotations of then.
     private volatile RedisReplicaSet wanted;
@@ -67,6 +70,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The spec and the annotations from now on.
     void accept(RedisReplicaSet set) {
         wanted = set;
+    }
+
+    SetJournal journal() {
+        return journal;
     }
 
     VolumeCare volumes() {
@@ -197,6 +204,12 @@ final class KubernetesSetRuntime implements SetRuntime {
     public void tell(Action.Emit event) {
         cluster.events().tell(reference, event.reason(), event.message(), event.node());
         commands.heard(event.reason());
+        journal.add(event, cluster.wallClock().instant());
+    }
+
+    @Override
+    public void timed(FailoverTimeline timeline) {
+        journal.add(timeline);
     }
 
     @Override

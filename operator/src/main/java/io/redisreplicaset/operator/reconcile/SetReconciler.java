@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.page.ShownSet;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
@@ -223,6 +224,11 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, PlainReason.of(failure));
         }
         return ErrorStatusUpdateControl.defaultErrorProcessing();
+    }
+
+    /// The sets that are looked after, for the page. Any thread may ask.
+    public List<ShownSet> shown() {
+        return sets.shown();
     }
 
     /// Looks away from all sets.

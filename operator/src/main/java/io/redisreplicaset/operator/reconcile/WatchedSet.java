@@ -3,13 +3,16 @@ package io.redisreplicaset.operator.reconcile;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.coordinator.SetCoordinator;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.page.ShownSet;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What one process keeps of one set between two reconciles. Only the thread that reconciles the set touches it, but
-/// for [#tellNews].
+/// for [#tellNews] and [#shown].
 final class WatchedSet implements AutoCloseable {
     private final Cluster cluster;
     private final Runnable wake;
@@ -70,6 +73,16 @@ final class WatchedSet implements AutoCloseable {
             coordinator = present;
         }
         return present;
+    }
+
+    /// The set for the page. Any thread may ask.
+    ShownSet shown() {
+        return new ShownSet(
+                reference.toString(),
+                "Service " + Names.masterService(reference.name()),
+                runtime.stored(),
+                () -> Optional.ofNullable(coordinator).flatMap(SetCoordinator::glance),
+                runtime.journal());
     }
 
     /// Looks away: no connection to any node is left.

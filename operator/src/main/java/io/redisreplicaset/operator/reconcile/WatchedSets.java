@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.reconcile;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.page.ShownSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,10 @@ final class WatchedSets implements AutoCloseable {
         WatchedSet made = making.apply(set);
         sets.put(id, made);
         return made;
+    }
+
+    List<ShownSet> shown() {
+        return sets.values().stream().map(WatchedSet::shown).toList();
     }
 
     void tellNews(ResourceID id) {

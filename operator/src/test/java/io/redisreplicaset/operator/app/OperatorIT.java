@@ -126,6 +126,7 @@ final class OperatorIT {
                 .untilAsserted(() ->
                         assertThat(set.reasons()).contains("FailoverStarted", "FailoverCompleted", "NodeRestarted"));
         assertNothingIsWritten();
+        new ObservingChecks(set).thePageShowsTheFailover(operator.showPage(0), killed);
     }
 
     @Test

@@ -161,6 +161,14 @@ final class ChartTest {
     }
 
     @Test
+    void serves_the_page_where_it_is_told_to_and_opens_no_port_for_it() throws IOException {
+        Manifests manifests = Manifests.ofChart("page: {enabled: true}");
+
+        assertThat(arguments(manifests)).contains("--page-port=8081");
+        assertThat(container(manifests).path("ports")).hasSize(1);
+    }
+
+    @Test
     void takes_a_digest_before_a_tag() throws IOException {
         String digest = "sha256:" + "a".repeat(64);
 
@@ -194,6 +202,7 @@ final class ChartTest {
                         new String[] {"watchNamespaces: [shop]", "watchNamespaces"},
                         new String[] {"{rbac: {scope: namespace}, watchNamespaces: [Shop]}", "watchNamespaces"},
                         new String[] {"dataNode: {image: ''}", "image"},
+                        new String[] {"page: {port: 8080}", "port"},
                         new String[] {"crds: {keep: maybe}", "keep"})
                 .map(pair -> dynamicTest(
                         pair[0],
@@ -207,6 +216,7 @@ final class ChartTest {
         return Stream.of(
                         new String[] {"{}", NAME},
                         new String[] {"{rbac: {scope: namespace}, watchNamespaces: [shop, bank]}", NAME},
+                        new String[] {"page: {enabled: true}", NAME},
                         new String[] {"fullnameOverride: other", "other"})
                 .map(pair -> dynamicTest(pair[0], () -> {
                     JsonNode container = container(Manifests.ofChart(pair[0]), pair[1]);

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ final class LocalPortsIT {
     private final QuietDisplay display = new QuietDisplay();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final LocalPorts ports = new LocalPorts(
-            new LocalOptions(Path.of("f"), Path.of("d"), port, port + 1, port + 10, Path.of("rrs-node")));
+            new LocalOptions(Path.of("f"), Path.of("d"), port, port + 1, port + 10, OptionalInt.empty(), Path.of("rrs-node")));
 
     @Test
     void a_node_of_an_earlier_run_is_waited_for() throws IOException {

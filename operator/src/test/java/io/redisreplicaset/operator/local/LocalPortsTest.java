@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,6 @@ final class LocalPortsTest {
     }
 
     private static LocalPorts ports(int master, int replica, int node) {
-        return new LocalPorts(new LocalOptions(Path.of("f"), Path.of("d"), master, replica, node, Path.of("rrs-node")));
+        return new LocalPorts(new LocalOptions(Path.of("f"), Path.of("d"), master, replica, node, OptionalInt.empty(), Path.of("rrs-node")));
     }
 }

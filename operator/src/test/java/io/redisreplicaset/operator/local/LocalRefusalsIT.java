@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,7 +105,7 @@ final class LocalRefusalsIT {
     }
 
     private String refusal() {
-        LocalOptions options = new LocalOptions(file(), data(), port, port + 1, port + 10, RunningSet.NODE_PROGRAM);
+        LocalOptions options = new LocalOptions(file(), data(), port, port + 1, port + 10, OptionalInt.empty(), RunningSet.NODE_PROGRAM);
         LocalRun run = new LocalRun(options, display, new SteadyClock());
         LocalProblem problem = catchThrowableOfType(LocalProblem.class, run::run);
         return String.valueOf(problem.getMessage());

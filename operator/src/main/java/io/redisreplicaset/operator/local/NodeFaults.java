@@ -1,0 +1,115 @@
+package io.redisreplicaset.operator.local;
+
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.page.Button;
+import io.redisreplicaset.operator.page.Controls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+
+/// What the buttons of the page do to nodes. The coordinator is told nothing: it has to find out.
+///
+/// A node has one fault at a time, which ends with its process at the latest. Any thread may call.
+final class NodeFaults implements Controls, AutoCloseable {
+    private static final Duration LOOK = Duration.ofMillis(250);
+
+    private sealed interface Fault {}
+
+    private record Frozen(Freezer freezer) implements Fault {}
+
+    private record CutOff(NodeCut cut, AtomicReference<String> belief) implements Fault {}
+
+    private final LocalSet local;
+    private final Map<ProcessHandle, Fault> faults = new ConcurrentHashMap<>();
+    private boolean isClosed;
+
+    NodeFaults(LocalSet local) {
+        this.local = local;
+    }
+
+    @Override
+    public Panel panel(String node) {
+        return local.process(node).flatMap(NodeProcess::handle).map(this::panel).orElse(Panel.NONE);
+    }
+
+    private Panel panel(ProcessHandle process) {
+        return switch (faults.get(process)) {
+            case null -> new Panel("", "", List.of(Button.KILL, Button.FREEZE, Button.CUT_OFF));
+            case Frozen _ ->
+                new Panel("frozen", "Its sockets are open, and it says nothing.", List.of(Button.KILL, Button.THAW));
+            case CutOff(NodeCut _, AtomicReference<String> belief) ->
+                new Panel("cut off", String.valueOf(belief.get()), List.of(Button.KILL, Button.RECONNECT));
+        };
+    }
+
+    @Override
+    public synchronized void press(String node, Button button) throws Refused {
+        NodeProcess owner = local.process(node).orElseThrow(() -> new Refused("there is no node " + node));
+        Optional<ProcessHandle> process = owner.handle().filter(_ -> !isClosed);
+        if (process.isEmpty() || !panel(process.get()).buttons().contains(button)) {
+            throw new Refused(button.word() + " is not possible for " + node + " at the moment");
+        }
+        try {
+            switch (button) {
+                case KILL -> process.get().destroyForcibly();
+                case FREEZE -> begin(process.get(), new Frozen(new Freezer(process.get().pid())));
+                case CUT_OFF -> cutOff(process.get(), local.cutOf(owner));
+                case THAW, RECONNECT -> end(process.get());
+            }
+        } catch (IOException failed) {
+            throw new Refused(button.word() + " did not work for " + node + ": " + PlainReason.of(failed), failed);
+        }
+    }
+
+    private void begin(ProcessHandle process, Fault fault) {
+        faults.put(process, fault);
+        var _ = process.onExit().thenRun(() -> abandon(process));
+    }
+
+    private void cutOff(ProcessHandle process, NodeCut cut) throws IOException {
+        CutOff fault = new CutOff(cut, new AtomicReference<>(""));
+        // Noted first: a cut that fails half way can then be healed by its button.
+        begin(process, fault);
+        cut.make();
+        Thread.ofVirtual().name("cut-" + process.pid()).start(() -> {
+            while (fault.equals(faults.get(process))) {
+                fault.belief().set(cut.belief());
+                LockSupport.parkNanos(LOOK.toNanos());
+            }
+        });
+    }
+
+    private void end(ProcessHandle process) throws IOException {
+        switch (faults.get(process)) {
+            case null -> {}
+            case Frozen(Freezer freezer) -> freezer.close();
+            case CutOff(NodeCut cut, var _) -> {
+                if (process.isAlive()) {
+                    cut.heal();
+                }
+            }
+        }
+        faults.remove(process);
+    }
+
+    private void abandon(ProcessHandle process) {
+        try {
+            end(process);
+        } catch (IOException unreachable) {
+            // Its process has ended or is about to, and takes the fault with it.
+            faults.remove(process);
+        }
+    }
+
+    /// Ends all faults, so that the set can be ended in good order.
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        List.copyOf(faults.keySet()).forEach(this::abandon);
+    }
+}

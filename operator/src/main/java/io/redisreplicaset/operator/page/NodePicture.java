@@ -1,0 +1,63 @@
+package io.redisreplicaset.operator.page;
+
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Fact;
+import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.Trouble;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// One node, as the browser gets it.
+///
+/// @param said its last answer; null where it gives none
+/// @param silence why it gives none
+record NodePicture(String name, boolean ready, @Nullable Said said, String silence, Controls.Panel panel) {
+    /// @param upstream the name of the node that it follows, or empty
+    /// @param lagBytes null where that is not known, or it follows nobody
+    /// @param writes `open`, `held` or `closed`
+    record Said(
+            String role,
+            long epoch,
+            String upstream,
+            String link,
+            long offset,
+            @Nullable Long lagBytes,
+            String writes) {}
+
+    static NodePicture of(ClusterView view, ObservedNode node, LagGauge lag, Controls.Panel panel) {
+        return switch (node.status()) {
+            case Fact.Known<NodeStatus>(NodeStatus status, Instant at) ->
+                new NodePicture(node.name(), node.isReady(), said(view, status, at, lag), "", panel);
+            case Fact.Unknown<NodeStatus>(String why, Instant _) ->
+                new NodePicture(
+                        node.name(),
+                        node.isReady(),
+                        null,
+                        node.trouble().map(Trouble::sentence).orElse(why),
+                        panel);
+        };
+    }
+
+    private static Said said(ClusterView view, NodeStatus status, Instant at, LagGauge lag) {
+        boolean follows = status.role() == NodeRole.REPLICA;
+        Optional<String> upstream = status.link().upstream().filter(_ -> follows);
+        return new Said(
+                status.role().word(),
+                status.epoch(),
+                upstream.map(view.observed()::nameAt).orElse(""),
+                status.link().status().word(),
+                status.history().offset(),
+                follows ? lag.bytesBehind(status.position(), at).orElse(null) : null,
+                writes(status.writes()));
+    }
+
+    private static String writes(NodeStatus.Writes writes) {
+        if (writes.paused()) {
+            return "held";
+        }
+        return writes.open() ? "open" : "closed";
+    }
+}

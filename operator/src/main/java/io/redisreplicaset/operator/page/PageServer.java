@@ -1,0 +1,211 @@
+package io.redisreplicaset.operator.page;
+
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Stage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Serves the page, on the loopback address and nowhere else.
+///
+/// ```
+///   GET  /  /page.css  /page.js       the files
+///   GET  /events?<set>                a stream of frames: all sets by name, and this one, or the first, in full
+///   POST /nodes/<node>/<button>       where there are controls
+/// ```
+public final class PageServer implements AutoCloseable {
+    private static final String HOST = "127.0.0.1";
+    private static final int MOST_THREADS = Viewers.MOST_VIEWERS + 8;
+    private static final int IDLE_SECONDS = 30;
+    private static final String TEXT = "text/plain";
+    private static final Pattern PRESS = Pattern.compile("/nodes/([a-z0-9-]+)/([a-z-]+)");
+
+    /// Nothing from outside, and no frame around the page in which a visitor could be tricked into a click.
+    private static final String POLICY = "default-src 'self'; img-src data:; base-uri 'none'; frame-ancestors 'none'";
+
+    private static final Map<String, File> FILES = Map.of(
+            "/", new File("index.html", "text/html"),
+            "/page.css", new File("page.css", "text/css"),
+            "/page.js", new File("page.js", "text/javascript"));
+
+    private record File(String name, String type) {}
+
+    /// What a browser gets each time.
+    record Frame(List<Listed> sets, @Nullable SetPicture set, boolean controls, List<Legend> stages) {}
+
+    record Listed(String id, String phase) {}
+
+    record Legend(String stage, String sentence) {}
+
+    private final HttpServer server;
+    private final Viewers viewers;
+
+    /// Not virtual threads: the commands of a failover run on those, and would wait for a frame to be made.
+    private final ExecutorService threads = new ThreadPoolExecutor(
+            0,
+            MOST_THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform().daemon().name("page-", 0).factory());
+
+    /// Takes the port; nothing is answered before [#show].
+    ///
+    /// @param port 0 for a free one
+    /// @throws IOException the port is taken
+    public PageServer(int port, InstantSource clock) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(HOST, port), 0);
+        server.setExecutor(threads);
+        viewers = new Viewers(clock);
+        // A server that was never started does not give its port back.
+        server.start();
+    }
+
+    public void show(Showcase showcase) {
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                serve(exchange, showcase);
+            } catch (InterruptedException sentAway) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /// For a browser of this machine.
+    public String address() {
+        return "http://" + HOST + ":" + server.getAddress().getPort() + "/";
+    }
+
+    private void serve(HttpExchange exchange, Showcase showcase) throws IOException, InterruptedException {
+        String method = exchange.getRequestMethod();
+        String path = Objects.requireNonNullElse(exchange.getRequestURI().getPath(), "");
+        Optional<String> refusal = RequestGuard.refusal(method, path, exchange.getRequestHeaders());
+        File file = FILES.get(path);
+        Matcher press = PRESS.matcher(path);
+        if (refusal.isPresent()) {
+            answer(exchange, HTTP_FORBIDDEN, TEXT, refusal.get());
+        } else if (method.equals("GET") && file != null) {
+            answer(exchange, HTTP_OK, file.type(), read(file));
+        } else if (method.equals("GET") && path.equals("/events")) {
+            stream(exchange, showcase);
+        } else if (method.equals("POST") && press.matches()) {
+            press(exchange, showcase, press.group(1), press.group(2));
+        } else {
+            answer(exchange, HTTP_NOT_FOUND, TEXT, "there is no " + method + " " + path);
+        }
+    }
+
+    private static String read(File file) throws IOException {
+        try (InputStream in = PageServer.class.getResourceAsStream("/page/" + file.name())) {
+            return new String(Objects.requireNonNull(in, file.name()).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private void stream(HttpExchange exchange, Showcase showcase) throws IOException, InterruptedException {
+        if (!viewers.enter()) {
+            answer(exchange, HTTP_UNAVAILABLE, TEXT, Viewers.MOST_VIEWERS + " browsers look on already");
+            return;
+        }
+        try {
+            String wanted = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
+            describe(exchange.getResponseHeaders(), "text/event-stream");
+            exchange.sendResponseHeaders(HTTP_OK, 0);
+            viewers.stream(exchange.getResponseBody(), () -> Json.of(frame(showcase, wanted)));
+        } finally {
+            viewers.leave();
+        }
+    }
+
+    static Frame frame(Showcase showcase, String wanted) {
+        List<ShownSet> sets = showcase.sets().get().stream()
+                .sorted(Comparator.comparing(ShownSet::id))
+                .toList();
+        Optional<ShownSet> chosen = sets.stream()
+                .filter(set -> set.id().equals(wanted))
+                .findFirst()
+                .or(() -> sets.stream().findFirst());
+        return new Frame(
+                sets.stream()
+                        .map(set -> new Listed(set.id(), SetPicture.phaseOf(set)))
+                        .toList(),
+                chosen.map(set -> SetPicture.of(set, showcase.controls())).orElse(null),
+                showcase.controls().isPresent(),
+                Arrays.stream(Stage.values())
+                        .map(stage -> new Legend(stage.word(), stage.sentence()))
+                        .toList());
+    }
+
+    private static void press(HttpExchange exchange, Showcase showcase, String node, String word) throws IOException {
+        Optional<Button> button = Button.of(word);
+        if (showcase.controls().isEmpty()) {
+            answer(exchange, HTTP_FORBIDDEN, TEXT, "this page only shows");
+        } else if (button.isEmpty()) {
+            answer(exchange, HTTP_NOT_FOUND, TEXT, "there is no button '" + word + "'");
+        } else {
+            try {
+                showcase.controls().get().press(node, button.get());
+                answer(exchange, HTTP_OK, TEXT, "done");
+            } catch (Controls.Refused refused) {
+                answer(exchange, HTTP_CONFLICT, TEXT, String.valueOf(refused.getMessage()));
+            }
+        }
+    }
+
+    private static void answer(HttpExchange exchange, int status, String type, String body) throws IOException {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        describe(exchange.getResponseHeaders(), type);
+        exchange.sendResponseHeaders(status, bytes.length);
+        exchange.getResponseBody().write(bytes);
+    }
+
+    private static void describe(Headers headers, String type) {
+        headers.set("Content-Type", type + "; charset=utf-8");
+        headers.set("Content-Security-Policy", POLICY);
+        headers.set("X-Content-Type-Options", "nosniff");
+        headers.set("Cache-Control", "no-store");
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        server.stop(0);
+    }
+
+    /// A class of its own, so that it is loaded for the first viewer, and not at each start.
+    private static final class Json {
+        private static final JsonMapper MAPPER = new JsonMapper();
+
+        static String of(Frame frame) {
+            try {
+                return MAPPER.writeValueAsString(frame);
+            } catch (JsonProcessingException bug) {
+                throw new IllegalStateException("a frame holds only plain values", bug);
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.redisreplicaset.operator.page;
+
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/// The last events and failovers of one set, the latest first, for as long as this process lives. Any thread may call;
+/// the lock is held for the copy of a short list at the most.
+public final class SetJournal {
+    static final int MOST_EVENTS = 30;
+    static final int MOST_FAILOVERS = 10;
+    static final int MAX_MESSAGE_CHARS = 300;
+
+    record Entry(Instant at, Reason reason, String message) {}
+
+    private final Deque<Entry> events = new ArrayDeque<>();
+    private final Deque<FailoverTimeline> failovers = new ArrayDeque<>();
+    private final LagGauge lag = new LagGauge();
+
+    public synchronized void add(Action.Emit event, Instant at) {
+        String message = event.message();
+        String clipped = message.length() > MAX_MESSAGE_CHARS ? message.substring(0, MAX_MESSAGE_CHARS) + "…" : message;
+        keep(events, new Entry(at, event.reason(), clipped), MOST_EVENTS);
+    }
+
+    public synchronized void add(FailoverTimeline failover) {
+        keep(failovers, failover, MOST_FAILOVERS);
+    }
+
+    private static <T> void keep(Deque<T> latest, T next, int most) {
+        latest.addFirst(next);
+        if (latest.size() > most) {
+            latest.removeLast();
+        }
+    }
+
+    synchronized List<Entry> events() {
+        return List.copyOf(events);
+    }
+
+    synchronized List<FailoverTimeline> failovers() {
+        return List.copyOf(failovers);
+    }
+
+    LagGauge lag() {
+        return lag;
+    }
+}

@@ -1,0 +1,270 @@
+// Draws the frames that /events sends: PageServer.Frame. All text goes in as text, never as markup.
+
+const CARD = {width: 236, height: 108, buttons: 32, gapX: 28, gapY: 40};
+const CLIENTS = {height: 28, gap: 24};
+const RETRY_MILLIS = 3000;
+
+const BUTTONS = {
+  'kill': ['Kill', 'kill -9. The node is started again, as a kubelet would.'],
+  'freeze': ['Freeze', 'SIGSTOP. Only its silence can tell the others.'],
+  'thaw': ['Thaw', 'SIGCONT. It goes on where it stood.'],
+  'cut-off': ['Cut off', 'It runs on, but no other node and no coordinator can talk to it.'],
+  'reconnect': ['Reconnect', 'The others can talk to it again.'],
+};
+const PHASE_TONES = {
+  Running: 'good', Degraded: 'warn', FailingOver: 'bad', Blocked: 'bad', Invalid: 'bad', Paused: 'warn',
+};
+const ROLE_TONES = {master: 'good', replica: 'calm'};
+const LINK_TONES = {up: 'calm', sync: 'warn', down: 'bad'};
+
+const byId = id => document.getElementById(id);
+const count = number => number.toLocaleString('en');
+const phaseTone = phase => PHASE_TONES[phase] ?? 'calm';
+
+function element(tag, className, ...children) {
+  const made = document.createElement(tag);
+  made.className = className;
+  made.append(...children);
+  return made;
+}
+
+function clock(millis) {
+  const digits = {hour: '2-digit', minute: '2-digit', second: '2-digit', fractionalSecondDigits: 3};
+  return element('time', '', new Date(millis).toLocaleTimeString('en-GB', digits));
+}
+
+function size(bytes) {
+  const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return `${(bytes / 1024 ** power).toFixed(power ? 1 : 0)} ${['B', 'KiB', 'MiB', 'GiB'][power]}`;
+}
+
+// What has not changed is left alone, so that a click or a selection of text outlives the next frame.
+const shown = new WeakMap();
+
+function fill(parent, source, children) {
+  const text = JSON.stringify(source);
+  if (shown.get(parent) !== text) {
+    shown.set(parent, text);
+    parent.replaceChildren(...children(source));
+  }
+}
+
+const say = (parent, text) => fill(parent, text, () => [text]);
+
+// One element a key, which stays the same from frame to frame and so can glide.
+function keep(kept, parent, keys, make) {
+  for (const [key, old] of kept) {
+    if (!keys.includes(key)) {
+      old.remove();
+      kept.delete(key);
+    }
+  }
+  for (const key of keys.filter(key => !kept.has(key))) {
+    kept.set(key, parent.appendChild(make(key)));
+  }
+}
+
+// ---------------------------------------------------------------- the tree
+
+// Column and row of each node: the master on top, below each node those that follow it, strays beside them.
+function layOut(nodes, top) {
+  const places = new Map();
+  let columns = 0;
+  function place(node, row) {
+    const spot = {row};
+    places.set(node.name, spot);
+    const below = nodes.filter(other => !places.has(other.name) && (other.said?.upstream === node.name
+        || (node === top && !nodes.some(each => each.name === other.said?.upstream))));
+    const spots = below.map(other => place(other, row + 1));
+    spot.column = spots.length ? (spots[0].column + spots.at(-1).column) / 2 : columns++;
+    return spot;
+  }
+  // Whoever is left after the top follows in a circle.
+  [top, ...nodes].forEach(node => node && !places.has(node.name) && place(node, node === top ? 0 : 1));
+  return {places, columns};
+}
+
+const cards = new Map();
+const links = new Map();
+let topName = '';
+
+function drawTree(set, hasControls) {
+  // Between two masters the old one keeps its place.
+  topName = set.clientsReach || topName;
+  const top = set.nodes.find(node => node.name === topName) ?? set.nodes[0];
+  const {places, columns} = layOut(set.nodes, top);
+  const height = CARD.height + (hasControls ? CARD.buttons : 0);
+  const middle = name => places.get(name).column * (CARD.width + CARD.gapX) + CARD.width / 2;
+  const upper = name => CLIENTS.height + CLIENTS.gap + places.get(name).row * (height + CARD.gapY);
+
+  keep(cards, byId('tree'), [...places.keys()], () => byId('node').content.firstElementChild.cloneNode(true));
+  for (const node of set.nodes) {
+    const card = cards.get(node.name);
+    setPixels(card, {left: middle(node.name) - CARD.width / 2, top: upper(node.name), width: CARD.width, height});
+    drawNode(card, node);
+  }
+  const lines = new Map(set.nodes.filter(node => places.has(node.said?.upstream)).map(({name, said}) => [name, {
+    tone: LINK_TONES[said.link] ?? 'bad',
+    ends: [middle(said.upstream), upper(said.upstream) + height, middle(name), upper(name)],
+  }]));
+  byId('clients').hidden = !top;
+  if (top) {
+    const x = middle(top.name);
+    setPixels(byId('clients'), {left: x});
+    say(byId('clients'), `clients at ${set.entrance}${set.clientsReach ? '' : ' wait for a master'}`);
+    lines.set('', {tone: set.clientsReach && top.said ? 'good' : 'bad', ends: [x, CLIENTS.height, x, upper(top.name)]});
+  }
+  drawLinks(lines);
+  setPixels(byId('tree'), {
+    width: Math.max(0, columns * (CARD.width + CARD.gapX) - CARD.gapX),
+    height: Math.max(0, ...set.nodes.map(node => upper(node.name) + height + 8)),
+  });
+}
+
+function setPixels(target, lengths) {
+  Object.entries(lengths).forEach(([name, pixels]) => target.style[name] = `${pixels}px`);
+}
+
+function drawLinks(lines) {
+  keep(links, byId('links'), [...lines.keys()], () => document.createElementNS(byId('links').namespaceURI, 'path'));
+  for (const [name, {tone, ends: [x1, y1, x2, y2]}] of lines) {
+    const between = (y1 + y2) / 2;
+    links.get(name).setAttribute('class', tone);
+    links.get(name).setAttribute('d', `M${x1},${y1} C${x1},${between} ${x2},${between} ${x2},${y2}`);
+  }
+}
+
+function drawNode(card, {name, ready, said, silence, panel}) {
+  const part = selector => card.querySelector(selector);
+  const isHeard = said && !panel.fault;
+  card.dataset.name = name;
+  card.className = `node ${isHeard ? ROLE_TONES[said.role] ?? 'warn' : 'bad silent'}`;
+  say(part('h3'), name);
+  say(part('.role'), panel.fault || (said?.role ?? 'no answer'));
+  if (isHeard) {
+    const follows = said.role === 'replica';
+    say(part('.offset'), count(said.offset));
+    say(part('.second-name'), follows ? 'lag' : 'writes');
+    say(part('.second'), !follows ? said.writes : said.lagBytes === null ? '–' : size(said.lagBytes));
+  }
+  say(part('.note'), isHeard ? describe(said) + (ready ? '' : ', not ready') : panel.sentence || silence);
+  part('.note').title = part('.note').textContent;
+  fill(part('.buttons'), panel.buttons, words => words.map(word => button(name, word)));
+}
+
+function describe({role, epoch, upstream, link}) {
+  switch (role) {
+    case 'master': return `leads epoch ${epoch}`;
+    case 'replica': return `${{up: 'follows', sync: 'copies'}[link] ?? 'no link to'} ${upstream}`;
+    case 'fenced': return 'waits for the next master';
+    default: return 'waits for its part';
+  }
+}
+
+function button(node, word) {
+  const made = element('button', '', BUTTONS[word][0]);
+  made.value = word;
+  made.title = BUTTONS[word][1];
+  made.onclick = async () => {
+    const refusal = await fetch(`nodes/${node}/${word}`, {method: 'POST'})
+        .then(answer => answer.ok ? '' : answer.text(), () => 'rrs local does not answer');
+    byId('refusal').hidden = !refusal;
+    say(byId('refusal'), refusal);
+  };
+  return made;
+}
+
+// ---------------------------------------------------------------- what was
+
+function failover({epoch, kind, from, to, reason, outcome, at, spans}) {
+  const total = spans.reduce((sum, span) => sum + span.millis, 0);
+  const bars = spans.map(({stage, millis}) => {
+    const bar = element('span', stage);
+    bar.style.flex = `${millis} 1 0`;
+    return bar;
+  });
+  return element('li', '',
+      element('div', 'title',
+          element('h3', '', `${from || 'nobody'} → ${to || 'nobody'}`),
+          element('span', `pill ${to ? 'calm' : 'bad'}`, to ? kind : `${kind} given up`),
+          element('span', 'quiet', `epoch ${epoch}`),
+          clock(at),
+          element('b', 'total', `${count(total)} ms`)),
+      element('div', 'bar', ...bars),
+      element('div', 'spans', ...spans.map(span => element('span', span.stage, `${span.stage} ${count(span.millis)} ms`))),
+      element('p', 'why', element('b', '', 'Why '), reason),
+      element('p', 'why', element('b', '', to ? 'Who ' : 'End '), outcome));
+}
+
+function event({at, reason, warning, message}) {
+  return element('li', warning ? 'warn' : '', clock(at), element('b', '', reason), element('p', '', message));
+}
+
+function stage({stage, sentence}) {
+  return element('div', stage, element('dt', '', stage), element('dd', '', sentence));
+}
+
+// ---------------------------------------------------------------- the whole
+
+function draw({sets, set, controls, stages}) {
+  byId('nothing').hidden = Boolean(set);
+  byId('set').hidden = !set;
+  fill(byId('sets'), [sets, set?.id], () => sets.map(({id, phase}) => {
+    const link = element('a', phaseTone(phase), id);
+    link.href = `#${id}`;
+    link.title = phase;
+    link.ariaCurrent = id === set.id ? 'page' : null;
+    return link;
+  }));
+  if (!set) {
+    return;
+  }
+  document.title = `${set.id}: ${set.phase}`;
+  say(byId('name'), set.id);
+  say(byId('phase'), set.phase);
+  byId('phase').className = `pill ${phaseTone(set.phase)}`;
+  say(byId('phase-reason'), set.phaseReason);
+  byId('phase-reason').title = set.phaseReason;
+  say(byId('facts'), `epoch ${set.epoch} · ${set.durability} · ${set.topology}`);
+  byId('hint').hidden = !controls;
+  say(byId('load'), `redis-cli -p ${set.entrance.replace('port ', '')} -r -1 -i 0.01 incr counter`);
+  drawTree(set, controls);
+  byId('no-failover').hidden = set.failovers.length > 0;
+  fill(byId('failovers'), set.failovers, all => all.map(failover));
+  fill(byId('stages'), stages, all => all.map(stage));
+  fill(byId('events'), set.events, all => all.map(event));
+}
+
+function showConnection(isLive) {
+  document.body.classList.toggle('stale', !isLive);
+  byId('connection').className = isLive ? 'good' : 'bad';
+  say(byId('connection'), isLive ? 'live' : 'not connected');
+}
+
+let source;
+let retry;
+
+// A hidden tab gives up its stream: a browser has only six connections to one address.
+function listen() {
+  source?.close();
+  clearTimeout(retry);
+  if (document.hidden) {
+    return;
+  }
+  source = new EventSource(`events?${encodeURIComponent(location.hash.slice(1))}`);
+  source.onmessage = message => {
+    showConnection(true);
+    draw(JSON.parse(message.data));
+  };
+  source.onerror = () => {
+    showConnection(false);
+    // The browser tries again by itself, but not after a refusal.
+    if (source.readyState === EventSource.CLOSED) {
+      retry = setTimeout(listen, RETRY_MILLIS);
+    }
+  };
+}
+
+addEventListener('hashchange', listen);
+document.addEventListener('visibilitychange', listen);
+listen();

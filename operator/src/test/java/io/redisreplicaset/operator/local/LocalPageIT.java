@@ -1,0 +1,168 @@
+package io.redisreplicaset.operator.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.page.Browser;
+import io.redisreplicaset.operator.page.PageVisit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A newcomer's first minute: the page of `rrs local` in a real browser. Whether a button did what it says is asked of
+/// the nodes themselves. The picture goes to `target/page.png`, and with `-Drrs.regenerate` into the documents.
+final class LocalPageIT {
+    @TempDir
+    private Path folder;
+
+    private RunningSet set;
+    private Browser browser;
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        if (set != null) {
+            set.stop();
+        }
+    }
+
+    @Test
+    void each_button_brings_a_failover_that_the_page_explains() throws IOException, InterruptedException {
+        try (Browser started = Browser.start(folder, 1280, 1260)) {
+            browser = started;
+            set = RunningSet.start(folder, RunningSet.spec(3, "durability: Quorum")).awaitWhole(3);
+            browser.open(address());
+            browser.awaitText(card(set.master()), "master", "open");
+            assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
+
+            freezeTheMaster();
+            killTheMaster();
+            String cut = cutOffTheMaster();
+            takePicture();
+            press(cut, "reconnect");
+            awaitReplica(cut);
+
+            assertThat(NodeTalk.ask(set.nodePort(cut), "GET", "greeting")).isEqualTo("again");
+            assertThat(browser.errors()).isEmpty();
+            assertThat(new PageVisit(address()).frame("").toString()).doesNotContain(set.password());
+            browser.open(address().replace("127.0.0.1", "rebound.test"));
+            browser.awaitText("body", "Host: wanted localhost");
+            noFrozenNodeOutlivesAKill();
+        }
+    }
+
+    private void freezeTheMaster() throws IOException {
+        String old = set.master();
+        long pid = set.pidOf(old);
+
+        press(old, "freeze");
+
+        browser.awaitText(card(old), "frozen");
+        set.awaitThat("a stopped process", () -> isStopped(pid));
+        awaitFailoverFrom(old);
+        press(old, "thaw");
+        awaitReplica(old);
+        assertThat(set.pidOf(old)).isEqualTo(pid);
+    }
+
+    private void killTheMaster() throws IOException {
+        String old = set.master();
+        long pid = set.pidOf(old);
+
+        press(old, "kill");
+
+        browser.awaitText("#events", old + " ended with signal 9");
+        awaitFailoverFrom(old);
+        awaitReplica(old);
+        assertThat(set.pidOf(old)).isNotEqualTo(pid);
+    }
+
+    private String cutOffTheMaster() throws IOException {
+        String old = set.master();
+
+        press(old, "cut-off");
+
+        awaitFailoverFrom(old);
+        assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "again")).isEqualTo("OK");
+        browser.awaitText(card(old), "cut off", "has closed its writes by itself");
+        browser.awaitText("#now", "2 of 3 nodes serve", "0 B");
+        // It lives, and has heard of neither the new master nor the new value.
+        assertThat(NodeTalk.ask(set.nodePort(old), "INFO", "replication")).contains("role:master", "connected_slaves:0");
+        assertThat(NodeTalk.ask(set.nodePort(old), "SET", "greeting", "astray")).isNotEqualTo("OK");
+        return old;
+    }
+
+    private void noFrozenNodeOutlivesAKill() throws IOException {
+        List<ProcessHandle> nodes =
+                set.nodePids().stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+        long pid = set.pidOf("cache-1");
+        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/freeze")).contains(" 200 ");
+        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/cut-off")).contains(" 409 ");
+        set.awaitThat("a stopped process", () -> isStopped(pid));
+
+        ProcessHandle.of(set.pid()).orElseThrow().destroyForcibly();
+
+        try {
+            await().atMost(RunningSet.PATIENCE).until(() -> !isStopped(pid));
+        } finally {
+            nodes.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private void awaitFailoverFrom(String old) {
+        set.awaitThat("another master", () -> !set.master().equals(old));
+        browser.awaitText(
+                "#failovers li:first-child",
+                old + " → " + set.master(),
+                "detect",
+                "fence",
+                "select",
+                "promote",
+                "route",
+                old + ": ",
+                "that promised");
+    }
+
+    private void awaitReplica(String node) {
+        set.awaitWhole(3);
+        browser.awaitText(card(node), "replica", "follows " + set.master(), "0 B");
+    }
+
+    private void takePicture() throws IOException {
+        Path picture = CommittedFile.repository().resolve("operator/target/page.png");
+        browser.screenshot(picture);
+        if (CommittedFile.isRegenerating()) {
+            Files.write(new CommittedFile("config/docs/page.png").path(), Files.readAllBytes(picture));
+        }
+    }
+
+    private void press(String node, String button) {
+        browser.click(card(node) + " button[value=" + button + "]");
+    }
+
+    private static String card(String node) {
+        return ".node[data-name=" + node + "]";
+    }
+
+    /// As the greeting has it.
+    private String address() {
+        return set.printed().stream()
+                .filter(line -> line.startsWith("Open "))
+                .map(line -> line.split(" ", 3)[1])
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean isStopped(long pid) {
+        try {
+            return Files.readString(Path.of("/proc/" + pid + "/status")).contains("State:\tT");
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+}
