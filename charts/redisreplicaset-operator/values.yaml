@@ -62,5 +62,18 @@ podMonitor:
   labels: {}
   interval: 15s
 
+prometheusRule:
+  # Alerts on what the PodMonitors scrape. Needs the Prometheus operator's CRDs.
+  enabled: false
+  labels: {}
+  # Where those on call can read the chart's RUNBOOK.md; each alert links to its section there.
+  runbookUrl: RUNBOOK.md
+
+dashboard:
+  # A ConfigMap with a Grafana dashboard, labelled for the sidecar that loads dashboards.
+  enabled: false
+  labels:
+    grafana_dashboard: "1"
+
 nameOverride: ""
 fullnameOverride: ""

@@ -16,6 +16,8 @@ spec:
   podMetricsEndpoints:
     - port: http
       path: /metrics
+      # The label "namespace" of a set's metrics is the set's, not the operator's.
+      honorLabels: true
       interval: {{ .Values.podMonitor.interval }}
 ---
 apiVersion: monitoring.coreos.com/v1

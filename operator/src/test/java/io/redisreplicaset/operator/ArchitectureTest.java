@@ -33,7 +33,7 @@ final class ArchitectureTest {
             Map.entry("profile", Set.of("api", "topology")),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
-            Map.entry("telemetry", Set.of("api")),
+            Map.entry("telemetry", Set.of("api", "topology")),
             Map.entry("page", Set.of("api", "topology")),
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
             Map.entry(

@@ -8,6 +8,7 @@ public enum Reason {
     FAILOVER_STARTED("FailoverStarted", Severity.WARNING, "The master is dead; an election begins."),
     FAILOVER_TARGET_SELECTED("FailoverTargetSelected", Severity.NORMAL, "The node that holds the most was chosen."),
     FAILOVER_COMPLETED("FailoverCompleted", Severity.NORMAL, "The new master takes writes."),
+    FAILOVER_TIMED("FailoverTimed", Severity.NORMAL, "How long each stage of a failover or switchover took."),
     FAILOVER_ABORTED("FailoverAborted", Severity.WARNING, "This attempt ended without a new master."),
     FAILOVER_BLOCKED("FailoverBlocked", Severity.WARNING, "An election could not be safe now; nothing was fenced."),
     SWITCHOVER_STARTED("SwitchoverStarted", Severity.NORMAL, "A planned change of master begins."),

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -210,6 +211,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public void timed(FailoverTimeline timeline) {
         journal.add(timeline);
+        cluster.metrics().timed(timeline);
+        if (timeline.isCompleted()) {
+            cluster.events().tell(reference, Reason.FAILOVER_TIMED, timeline.sentence());
+        }
     }
 
     @Override

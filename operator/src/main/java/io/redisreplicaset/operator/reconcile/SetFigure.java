@@ -18,7 +18,8 @@ final class SetFigure {
                 set.getSpec().replicas(),
                 status.readyReplicas(),
                 holds(status, ConditionType.MASTER_AVAILABLE),
-                holds(status, ConditionType.QUORUM_MET));
+                holds(status, ConditionType.QUORUM_MET),
+                status.failovers());
     }
 
     private static boolean holds(RedisReplicaSetStatus status, ConditionType type) {

@@ -5,8 +5,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Stage;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -22,13 +25,17 @@ import java.util.function.ToDoubleFunction;
 public final class OperatorMetrics {
     private static final Duration[] FAILOVER_BUCKETS =
             millis(50, 100, 200, 300, 500, 750, 1_000, 1_500, 2_000, 3_000, 5_000, 10_000, 30_000);
+    private static final Duration[] STAGE_BUCKETS =
+            millis(2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 30_000);
     private static final Duration[] RECONCILE_BUCKETS =
             millis(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 15_000);
     private static final Duration[] PROBE_BUCKETS = millis(1, 2, 5, 10, 20, 50, 100, 200, 300, 500);
 
     /// What a set looked like when it was last reported.
+    ///
+    /// @param masterChanges failovers and switchovers since it was made
     public record SetFigures(
-            Phase phase, long epoch, int wantedNodes, int readyNodes, boolean hasMaster, boolean quorumIsMet) {}
+            Phase phase, long epoch, int wantedNodes, int readyNodes, boolean hasMaster, boolean quorumIsMet, int masterChanges) {}
 
     /// How an attempt to change the epoch ended.
     ///
@@ -56,6 +63,16 @@ public final class OperatorMetrics {
         Gauge.builder("rrs.operator.leader", leads, AtomicInteger::get)
                 .description("1 while this process leads, 0 while it waits for the lease.")
                 .register(registry);
+        beginAtZero();
+    }
+
+    /// A series that appears with the value 1 has not increased, for Prometheus: no alert would see the first of a kind.
+    private void beginAtZero() {
+        Arrays.stream(Reason.values()).forEach(this::events);
+        for (FailoverKind kind : List.of(FailoverKind.FAILOVER, FailoverKind.SWITCHOVER)) {
+            List.of("completed", "aborted").forEach(outcome -> attempts(kind.words(), outcome));
+            Arrays.stream(Stage.values()).forEach(stage -> stage(kind, stage));
+        }
     }
 
     private static double count(Map<SetReference, SetFigures> known, Phase phase) {
@@ -96,7 +113,20 @@ public final class OperatorMetrics {
                         set,
                         "quorum.met",
                         "1 while enough voters answer to elect a master.",
-                        known -> known.quorumIsMet() ? 1 : 0));
+                        known -> known.quorumIsMet() ? 1 : 0),
+                // rrs_operator_set_master_changes{namespace,set}
+                gauge(set, "master.changes", "Failovers and switchovers since it was made.", SetFigures::masterChanges),
+                // rrs_operator_set_blocked{namespace,set}
+                gauge(set, "blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED)),
+                // rrs_operator_set_hibernated{namespace,set}
+                gauge(set, "hibernated", "1 while no node is to run.", isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
+                // rrs_operator_set_unattended{namespace,set}
+                gauge(set, "unattended", "1 while it is paused or invalid.", isIn(Phase.PAUSED, Phase.INVALID)));
+    }
+
+    private static ToDoubleFunction<SetFigures> isIn(Phase... phases) {
+        List<Phase> wanted = List.of(phases);
+        return known -> wanted.contains(known.phase()) ? 1 : 0;
     }
 
     private Gauge gauge(SetReference set, String name, String description, ToDoubleFunction<SetFigures> figure) {
@@ -113,11 +143,7 @@ public final class OperatorMetrics {
     /// rrs_operator_failovers_total{kind,outcome}, and for completed ones rrs_operator_failover_duration_seconds and
     /// rrs_operator_failover_detection_seconds, both by kind.
     public void attemptEnded(FailoverFigures figures) {
-        Counter.builder("rrs.operator.failovers")
-                .description("Changes of epoch, by what they were for and how they ended.")
-                .tags(Tags.of("kind", figures.kind(), "outcome", figures.outcome()))
-                .register(registry)
-                .increment();
+        attempts(figures.kind(), figures.outcome()).increment();
         if (figures.total().isPositive()) {
             timer(
                             "rrs.operator.failover.duration",
@@ -132,6 +158,28 @@ public final class OperatorMetrics {
                             FAILOVER_BUCKETS)
                     .record(figures.detect());
         }
+    }
+
+    private Counter attempts(String kind, String outcome) {
+        return Counter.builder("rrs.operator.failovers")
+                .description("Changes of epoch, by what they were for and how they ended.")
+                .tags(Tags.of("kind", kind, "outcome", outcome))
+                .register(registry);
+    }
+
+    /// rrs_operator_failover_stage_duration_seconds{kind,stage}, of those that were completed.
+    public void timed(FailoverTimeline timeline) {
+        if (timeline.isCompleted()) {
+            timeline.spans().forEach(span -> stage(timeline.kind(), span.stage()).record(Duration.ofMillis(span.millis())));
+        }
+    }
+
+    private Timer stage(FailoverKind kind, Stage stage) {
+        return timer(
+                "rrs.operator.failover.stage.duration",
+                "How long each stage of a change of master took.",
+                Tags.of("kind", kind.words(), "stage", stage.word()),
+                STAGE_BUCKETS);
     }
 
     /// rrs_operator_reconcile_duration_seconds{outcome}
@@ -169,11 +217,14 @@ public final class OperatorMetrics {
 
     /// rrs_operator_events_total{reason}
     void told(Reason reason) {
-        Counter.builder("rrs.operator.events")
+        events(reason).increment();
+    }
+
+    private Counter events(Reason reason) {
+        return Counter.builder("rrs.operator.events")
                 .description("What happened to sets, by reason.")
                 .tag("reason", reason.word())
-                .register(registry)
-                .increment();
+                .register(registry);
     }
 
     /// rrs_operator_events_dropped_total{why}

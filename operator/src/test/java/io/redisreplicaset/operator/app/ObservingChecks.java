@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /// What people see of a set of three whose master was killed, and which is whole again.
@@ -33,6 +34,16 @@ record ObservingChecks(OperatedSet set) {
         });
         assertThat(page.frame("").toString()).doesNotContain(secrets());
         assertThat(page.answer("POST /nodes/" + set.master() + "/kill")).contains(" 403 ");
+    }
+
+    void itsStagesAreCounted(Callable<String> metrics) {
+        if (isRouted()) {
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(metrics.call())
+                        .containsPattern("stage_duration_seconds_count\\{kind=\"failover\",stage=\"route\"} [1-9]");
+                assertThat(set.reasons()).contains("FailoverTimed");
+            });
+        }
     }
 
     /// Only root can give pods addresses that an EndpointSlice may hold.

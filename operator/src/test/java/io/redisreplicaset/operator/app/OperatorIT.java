@@ -126,7 +126,9 @@ final class OperatorIT {
                 .untilAsserted(() ->
                         assertThat(set.reasons()).contains("FailoverStarted", "FailoverCompleted", "NodeRestarted"));
         assertNothingIsWritten();
-        new ObservingChecks(set).thePageShowsTheFailover(operator.showPage(0), killed);
+        ObservingChecks observing = new ObservingChecks(set);
+        observing.thePageShowsTheFailover(operator.showPage(0), killed);
+        observing.itsStagesAreCounted(() -> get("/metrics"));
     }
 
     @Test

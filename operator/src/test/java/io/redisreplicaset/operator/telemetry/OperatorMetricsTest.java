@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Span;
+import io.redisreplicaset.operator.topology.FailoverTimeline.Stage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -51,11 +57,39 @@ final class OperatorMetricsTest {
     }
 
     @Test
+    void tells_a_set_that_is_meant_to_have_no_master_from_one_that_is_blocked() {
+        metrics.saw(CACHE, figures(Phase.HIBERNATED));
+
+        assertThat(lines())
+                .contains(
+                        "rrs_operator_set_hibernated{namespace=\"shop\",set=\"cache\"} 1.0",
+                        "rrs_operator_set_blocked{namespace=\"shop\",set=\"cache\"} 0.0",
+                        "rrs_operator_set_unattended{namespace=\"shop\",set=\"cache\"} 0.0",
+                        "rrs_operator_set_master_changes{namespace=\"shop\",set=\"cache\"} 4.0");
+    }
+
+    @Test
+    void the_stages_of_a_completed_failover_are_a_histogram_that_began_at_zero() {
+        String route = "rrs_operator_failover_stage_duration_seconds_bucket{kind=\"failover\",stage=\"route\",le=";
+        assertThat(lines()).contains(route + "\"+Inf\"} 0");
+
+        metrics.timed(failoverTo(Optional.of("cache-1")));
+        metrics.timed(failoverTo(Optional.empty()));
+
+        assertThat(lines()).contains(route + "\"0.02\"} 0", route + "\"0.05\"} 1", route + "\"+Inf\"} 1");
+    }
+
+    private static FailoverTimeline failoverTo(Optional<String> node) {
+        List<Span> spans = List.of(new Span(Stage.DETECT, 200), new Span(Stage.ROUTE, 30));
+        return new FailoverTimeline(2, FailoverKind.FAILOVER, Optional.empty(), node, "", "", Instant.EPOCH, spans);
+    }
+
+    @Test
     void a_set_made_anew_under_its_old_name_shows_its_own_figures() {
         metrics.saw(CACHE, figures(Phase.RUNNING));
         metrics.forget(CACHE);
 
-        metrics.saw(new SetReference("shop", "cache", "uid-2"), new SetFigures(Phase.CREATING, 1, 3, 0, false, false));
+        metrics.saw(new SetReference("shop", "cache", "uid-2"), new SetFigures(Phase.CREATING, 1, 3, 0, false, false, 0));
 
         assertThat(lines()).contains("rrs_operator_set_epoch{namespace=\"shop\",set=\"cache\"} 1.0");
     }
@@ -117,7 +151,7 @@ final class OperatorMetricsTest {
     }
 
     private static SetFigures figures(Phase phase) {
-        return new SetFigures(phase, 7, 3, 2, true, false);
+        return new SetFigures(phase, 7, 3, 2, true, false, 4);
     }
 
     private List<String> lines() {

@@ -1,0 +1,121 @@
+# Rules as Prometheus reads them. They want the labels that the chart's PodMonitors give; RUNBOOK.md has each alert.
+groups:
+  - name: redisreplicaset-sets
+    rules:
+      - alert: RrsNoMaster
+        expr: |
+          rrs_operator_set_master_available == 0
+          and rrs_operator_set_epoch > 0
+          unless rrs_operator_set_hibernated + rrs_operator_set_unattended + rrs_operator_set_blocked > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master that takes writes."
+          runbook_url: RUNBOOK.md#rrsnomaster
+      - alert: RrsSetBlocked
+        expr: rrs_operator_set_blocked == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master, and gets none without nodes or a person."
+          runbook_url: RUNBOOK.md#rrssetblocked
+      - alert: RrsQuorumLost
+        expr: |
+          rrs_operator_set_quorum_met == 0
+          and rrs_operator_set_master_available == 1
+          unless rrs_operator_set_hibernated + rrs_operator_set_unattended > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Too few voters of {{ $labels.namespace }}/{{ $labels.set }} answer to elect another master."
+          runbook_url: RUNBOOK.md#rrsquorumlost
+      - alert: RrsNodesMissing
+        expr: |
+          rrs_operator_set_nodes_wanted - rrs_operator_set_nodes_ready > 0
+          unless rrs_operator_set_hibernated + rrs_operator_set_unattended > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} lacks {{ $value }} of its nodes."
+          runbook_url: RUNBOOK.md#rrsnodesmissing
+      - alert: RrsSetUnattended
+        expr: rrs_operator_set_unattended == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} is paused or invalid: its master would not be replaced."
+          runbook_url: RUNBOOK.md#rrssetunattended
+      - alert: RrsMasterKeepsChanging
+        expr: max by (namespace, set) (changes(rrs_operator_set_master_changes[30m])) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "The master of {{ $labels.namespace }}/{{ $labels.set }} changed {{ $value }} times in 30 minutes."
+          runbook_url: RUNBOOK.md#rrsmasterkeepschanging
+
+  # What the nodes say themselves: these fire without an operator, too.
+  - name: redisreplicaset-nodes
+    rules:
+      - alert: RrsWritesClosed
+        expr: max by (namespace, redisreplicaset_io_set) (rrs_node_writes_open) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of {{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} takes writes."
+          runbook_url: RUNBOOK.md#rrswritesclosed
+      - alert: RrsLinkDown
+        expr: rrs_node_replication_link_down_seconds > 60
+        for: 4m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.pod }} has had no link to its upstream for minutes."
+          runbook_url: RUNBOOK.md#rrslinkdown
+      # Nodes are scraped at different moments, so a replica is compared with its master of two minutes ago.
+      - alert: RrsReplicaBehind
+        expr: |
+          max by (namespace, redisreplicaset_io_set) (
+            rrs_node_replication_offset_bytes offset 2m and rrs_node_master offset 2m == 1
+          ) - on (namespace, redisreplicaset_io_set) group_right ()
+          (rrs_node_replication_offset_bytes and rrs_node_replication_link_down_seconds == 0) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.pod }} is more than two minutes behind its master."
+          runbook_url: RUNBOOK.md#rrsreplicabehind
+
+  - name: redisreplicaset-operator
+    rules:
+      - alert: RrsNoOperator
+        expr: absent(rrs_operator_leader == 1)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No operator leads, so no master would be replaced.
+          runbook_url: RUNBOOK.md#rrsnooperator
+      - alert: RrsDataLost
+        expr: sum(increase(rrs_operator_events_total{reason="DataLost"}[15m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A set went on without data that it had.
+          runbook_url: RUNBOOK.md#rrsdatalost
+      - alert: RrsDiskTrouble
+        expr: sum by (reason) (increase(rrs_operator_events_total{reason=~"DiskFailing|DiskFilling"}[30m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The volume of a node needs a look: {{ $labels.reason }}."
+          runbook_url: RUNBOOK.md#rrsdisktrouble
+      - alert: RrsReconcileFailing
+        expr: sum(increase(rrs_operator_events_total{reason="ReconcileFailed"}[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The operator keeps failing at something that it wants to do.
+          runbook_url: RUNBOOK.md#rrsreconcilefailing
+      # Not `detect`, which takes as long as a set's detection timeout says.
+      - alert: RrsFailoverSlow
+        expr: |
+          sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_count{stage!="detect"}[15m]))
+          - sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_bucket{le="2.0"}[15m])) > 0.5
+        labels: {severity: warning}
+        annotations:
+          summary: "The stage {{ $labels.stage }} of a change of master took more than two seconds."
+          runbook_url: RUNBOOK.md#rrsfailoverslow

@@ -1,0 +1,73 @@
+package io.redisreplicaset.operator.install;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// The metrics that were scraped, with their labels and values; and what a PromQL query wants beyond them.
+final class Exported {
+    /// A name with its braces. Not a function, a number's unit or a variable of Grafana.
+    private static final Pattern SELECTOR = Pattern.compile("(?<![\\w$.])([a-zA-Z_]\\w*+)(?!\\s*\\()(?:\\{([^}]*)})?");
+
+    private static final Pattern MATCHER = Pattern.compile("(\\w+)(?:=~|!=|!~|=)\"([^\"]*)\"");
+    private static final Pattern GROUPING =
+            Pattern.compile("\\b(?:by|without|on|ignoring|group_left|group_right)\\s*\\(([^)]*)\\)");
+    private static final Set<String> KEYWORDS = Set.of("and", "or", "unless", "offset", "bool");
+
+    private final Map<String, Map<String, Set<String>>> metrics = new HashMap<>();
+
+    /// @param targetLabels what Prometheus adds to each sample of that pod
+    void add(String scrape, Set<String> targetLabels) {
+        scrape.lines().filter(line -> !line.startsWith("#")).forEach(line -> {
+            Map<String, Set<String>> labels = metrics.computeIfAbsent(line.split("[{ ]", 2)[0], _ -> new HashMap<>());
+            targetLabels.forEach(label -> labels.putIfAbsent(label, new HashSet<>()));
+            MATCHER.matcher(line)
+                    .results()
+                    .forEach(pair -> labels.computeIfAbsent(pair.group(1), _ -> new HashSet<>())
+                            .add(pair.group(2)));
+        });
+    }
+
+    /// Each metric, label and label's value of the query that nobody exports.
+    List<String> lacks(String query) {
+        List<String> lacking = new ArrayList<>();
+        Set<String> labelsAtHand = new HashSet<>();
+        String selectors = GROUPING.matcher(query).replaceAll("");
+        for (MatchResult selector : SELECTOR.matcher(selectors).results().toList()) {
+            String name = selector.group(1);
+            Map<String, Set<String>> labels = metrics.get(name);
+            if (labels != null) {
+                labelsAtHand.addAll(labels.keySet());
+                MATCHER.matcher(Objects.requireNonNullElse(selector.group(2), ""))
+                        .results()
+                        .forEach(pair -> lacking.addAll(lacks(name, labels, pair.group(1), pair.group(2))));
+            } else if (!KEYWORDS.contains(name)) {
+                lacking.add(name);
+            }
+        }
+        GROUPING.matcher(query)
+                .results()
+                .flatMap(grouping -> Pattern.compile(",\\s*").splitAsStream(grouping.group(1)))
+                .filter(label -> !label.isEmpty() && !labelsAtHand.contains(label))
+                .forEach(lacking::add);
+        return lacking;
+    }
+
+    private static List<String> lacks(String name, Map<String, Set<String>> labels, String label, String values) {
+        Set<String> known = labels.get(label);
+        if (known == null) {
+            return List.of(name + "{" + label + "}");
+        }
+        return Pattern.compile("\\|")
+                .splitAsStream(values)
+                .filter(value -> !value.startsWith("$") && !known.contains(value))
+                .map(value -> name + "{" + label + "=" + value + "}")
+                .toList();
+    }
+}

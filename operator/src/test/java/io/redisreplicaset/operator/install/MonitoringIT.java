@@ -1,0 +1,144 @@
+package io.redisreplicaset.operator.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The chart's alerts and dashboard, held against what a real node and the operator's registry export. A rule for a
+/// metric that does not exist never fires, and nobody is told.
+final class MonitoringIT {
+    private static final String NAME = "redisreplicaset-operator";
+    private static final Exported EXPORTED = new Exported();
+    private static Manifests chart;
+
+    @BeforeAll
+    static void scrape(@TempDir Path folder) throws IOException {
+        chart = Manifests.ofChart("""
+                podMonitor: {enabled: true}
+                prometheusRule: {enabled: true, runbookUrl: "https://wiki.example.com/rrs"}
+                dashboard: {enabled: true}
+                """);
+        Set<String> ofEveryPod = Set.of("namespace", "pod");
+        Set<String> ofNodes = new HashSet<>(ofEveryPod);
+        chart.one("PodMonitor", NAME + "-nodes")
+                .at("/spec/podTargetLabels")
+                .forEach(label -> ofNodes.add(label.asText().replaceAll("\\W", "_")));
+        EXPORTED.add(ofANode(folder), ofNodes);
+        EXPORTED.add(ofTheOperator(), ofEveryPod);
+    }
+
+    private static String ofANode(Path folder) throws IOException {
+        int port = FreePorts.inARow(2);
+        String admin = String.valueOf(port + 1);
+        RealNode node = RealNode.start(folder, port, "set", "cache-0", "--admin-port", admin, "--admin-bind", "127.0.0.1");
+        try {
+            return await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> get("http://127.0.0.1:" + admin + "/metrics"), text -> text.contains("rrs_node_"));
+        } finally {
+            node.kill();
+        }
+    }
+
+    private static String get(String url) throws IOException {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /// Of one that has seen a set, and no failover or event yet: the first of them must show as an increase.
+    private static String ofTheOperator() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        OperatorMetrics metrics = new OperatorMetrics(registry);
+        metrics.saw(new SetReference("shop", "cache", "uid"), new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, 0));
+        metrics.probed(true, Duration.ofMillis(1));
+        return registry.scrape();
+    }
+
+    private static List<JsonNode> alerts() {
+        return chart.one("PrometheusRule", NAME).findParents("alert");
+    }
+
+    @Test
+    void alerts_ask_only_for_what_is_exported() {
+        assertThat(alerts())
+                .isNotEmpty()
+                .allSatisfy(alert -> assertThat(EXPORTED.lacks(alert.path("expr").asText()))
+                        .as(alert.path("alert").asText())
+                        .isEmpty());
+    }
+
+    @Test
+    void the_dashboard_asks_only_for_what_is_exported() throws IOException {
+        JsonNode dashboard = new JsonMapper()
+                .readTree(chart.one("ConfigMap", NAME + "-dashboard")
+                        .at("/data/redisreplicaset.json")
+                        .asText());
+
+        assertThat(dashboard.findValuesAsText("expr"))
+                .isNotEmpty()
+                .allSatisfy(query -> assertThat(EXPORTED.lacks(query)).isEmpty());
+        assertThat(dashboard.path("templating").findValuesAsText("query"))
+                .filteredOn(query -> query.startsWith("label_values("))
+                .isNotEmpty()
+                .allSatisfy(query -> assertThat(EXPORTED.lacks(query.replaceFirst(", (\\w+)\\)$", ") by ($1)")))
+                        .isEmpty());
+    }
+
+    @Test
+    void what_does_not_exist_is_found_out() {
+        assertThat(EXPORTED.lacks("rate(redis_commands_total[5m] offset 1m) > 0.5"))
+                .containsExactly("redis_commands_total");
+        assertThat(EXPORTED.lacks("sum by (shard) (rrs_node_keys{set=\"$set\"})"))
+                .containsExactlyInAnyOrder("shard", "rrs_node_keys{set}");
+        assertThat(EXPORTED.lacks("rrs_operator_events_total{reason=~\"DataLost|DataGone\"}"))
+                .containsExactly("rrs_operator_events_total{reason=DataGone}");
+    }
+
+    @Test
+    void each_alert_leads_to_its_section_of_the_runbook_and_there_are_no_others() throws IOException {
+        List<String> sections = Files.readAllLines(Manifests.CHART.resolve("RUNBOOK.md")).stream()
+                .filter(line -> line.startsWith("## "))
+                .map(line -> line.substring("## ".length()))
+                .toList();
+
+        assertThat(alerts()).extracting(alert -> alert.path("alert").asText()).isEqualTo(sections);
+        assertThat(alerts()).allSatisfy(alert -> assertThat(
+                        alert.at("/annotations/runbook_url").asText())
+                .isEqualTo("https://wiki.example.com/rrs#"
+                        + alert.path("alert").asText().toLowerCase(Locale.ROOT)));
+    }
+
+    /// Else Prometheus puts the operator's own namespace in its place.
+    @Test
+    void the_namespace_in_the_operators_metrics_stays_that_of_the_set() {
+        assertThat(chart.one("PodMonitor", NAME)
+                        .at("/spec/podMetricsEndpoints/0/honorLabels")
+                        .asBoolean())
+                .isTrue();
+    }
+}
