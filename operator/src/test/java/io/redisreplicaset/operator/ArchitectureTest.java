@@ -34,6 +34,8 @@ final class ArchitectureTest {
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api", "topology")),
+            Map.entry("text", Set.of()),
+            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "text")),
             Map.entry("page", Set.of("api", "topology")),
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
             Map.entry(
@@ -59,6 +61,7 @@ final class ArchitectureTest {
                             "resource",
                             "desired",
                             "node",
+                            "text",
                             "page",
                             "profile",
                             "coordinator")),
@@ -76,9 +79,10 @@ final class ArchitectureTest {
                             "coordinator",
                             "reconcile",
                             "page",
+                            "plugin",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile"};
+    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "text"};
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -2,8 +2,10 @@ package io.redisreplicaset.operator.app;
 
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.local.LocalCommand;
+import io.redisreplicaset.operator.plugin.KubectlCommand;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
@@ -23,13 +25,16 @@ public final class RrsMain implements Callable<Integer> {
     private static final int WRONG_USAGE = 2;
     private static final int HELP_COLUMNS = 100;
 
+    /// The property by which the launcher `kubectl-rrs` says that it is the one.
+    private static final String AS_PLUGIN = "rrs.kubectl";
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     private RrsMain() {}
 
     public static void main(String[] arguments) {
-        System.exit(line().execute(arguments));
+        System.exit((Boolean.getBoolean(AS_PLUGIN) ? pluginLine() : line()).execute(arguments));
     }
 
     /// Without a command there is nothing to do.
@@ -41,11 +46,23 @@ public final class RrsMain implements Callable<Integer> {
 
     /// The command line, for whoever wants to run or to read it.
     public static CommandLine line() {
-        return new CommandLine(new RrsMain())
+        return line(new RrsMain(), RrsMain::reason);
+    }
+
+    /// The command line of `kubectl rrs`.
+    static CommandLine pluginLine() {
+        CommandLine line = line(new KubectlCommand(), KubectlCommand::reason);
+        line.getCommandSpec().versionProvider(new RrsVersion());
+        // A key or a value may begin with @, and names no file then.
+        return line.setExpandAtFiles(false);
+    }
+
+    private static CommandLine line(Object command, Function<Throwable, String> reason) {
+        return new CommandLine(command)
                 .setUsageHelpWidth(HELP_COLUMNS)
                 .setParameterExceptionHandler(RrsMain::explain)
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
-                    line.getErr().println(line.getCommandSpec().qualifiedName() + ": " + reason(failure));
+                    line.getErr().println(line.getCommandSpec().qualifiedName() + ": " + reason.apply(failure));
                     return line.getCommandSpec().exitCodeOnExecutionException();
                 });
     }

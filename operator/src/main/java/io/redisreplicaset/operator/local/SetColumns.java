@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.text.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

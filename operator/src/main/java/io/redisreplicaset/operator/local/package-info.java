@@ -28,7 +28,7 @@
 /// | `FrontPort` | a port that leads to nodes, as a Service does |
 /// | `Display`, `PlainDisplay`, `TerminalDisplay` | what the user sees; the same as lines; as a picture in a terminal |
 /// | `Greeting`, `EventLine` | the first lines; an event as a line |
-/// | `SetColumns`, `Table`, `TerminalSize` | a set as `kubectl` shows it; rows in columns; how much room there is |
+/// | `SetColumns`, `TerminalSize` | a set as `kubectl` shows it; how much room there is |
 /// | `LocalPage`, `NodeFaults` | the port of the page; what its buttons do |
 /// | `Freezer`, `NodeCut` | stops a process; cuts a node off from its set |
 /// | `ProfileFile` | the settings that change while the nodes run |

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Where the time of one failover or switchover went. It is for people and metrics; no decision rests on it.
@@ -30,6 +31,8 @@ public record FailoverTimeline(
         String outcome,
         Instant startedAt,
         List<Span> spans) {
+    private static final Pattern SPAN = Pattern.compile("(detect|fence|select|promote|route) (\\d{1,12}) ms[,)]");
+
     public enum Stage {
         DETECT("The master is silent, until the other nodes and a second witness agree that it is gone."),
         FENCE("A new epoch is reserved, and the nodes promise to take nothing of an older one any more."),
@@ -74,5 +77,13 @@ public record FailoverTimeline(
                 .collect(Collectors.joining(", "));
         return "The " + kind.words() + " of epoch " + epoch + from.map(" from "::concat).orElse("")
                 + to.map(" to "::concat).orElse("") + " took " + totalMillis() + " ms (" + stages + "): " + reason;
+    }
+
+    /// The stages that a [#sentence] names.
+    public static List<Span> spansOf(String sentence) {
+        return SPAN.matcher(sentence)
+                .results()
+                .map(span -> new Span(Stage.valueOf(span.group(1).toUpperCase(Locale.ROOT)), Long.parseLong(span.group(2))))
+                .toList();
     }
 }

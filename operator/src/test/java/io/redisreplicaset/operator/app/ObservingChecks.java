@@ -9,10 +9,16 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.redisreplicaset.operator.page.PageVisit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /// What people see of a set of three whose master was killed, and which is whole again.
 record ObservingChecks(OperatedSet set) {
@@ -44,6 +50,65 @@ record ObservingChecks(OperatedSet set) {
                 assertThat(set.reasons()).contains("FailoverTimed");
             });
         }
+    }
+
+    void thePluginShowsTheSetAndItsFailover(Kubectl kubectl, String killed) {
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            Kubectl.Result status = kubectl.launch("status", "cache");
+            assertThat(status.printed()).contains("/cache is Running", "\n" + set.master() + " ", "─ " + killed);
+            assertThat(status.code()).isZero();
+            // Nor does an API server pass requests on to a loopback address.
+            if (isRouted()) {
+                assertThat(status.printed()).containsPattern(killed + " +replica +true +up +[1-9]\\d* +0 B");
+            }
+        });
+        String failovers = kubectl.run("failovers", "cache").printed();
+        assertThat(failovers).containsSubsequence("FailoverStarted", killed, "FailoverCompleted", "Last change");
+        if (isRouted()) {
+            assertThat(failovers).containsPattern("\n    route +\\d+ ms +[█▏]");
+        }
+    }
+
+    void thePluginSaysWhatItCannotDo(Kubectl kubectl) {
+        assertThat(kubectl.run("status", "cache", "-n", "default"))
+                .isEqualTo(new Kubectl.Result(
+                        1, "kubectl rrs status: there is no RedisReplicaSet cache in the namespace default\n"));
+        assertThat(kubectl.run("promote", "cache", "cache-0", "--context", "other").printed())
+                .contains("--context: wanted one of the kubeconfig, got other");
+        assertThat(kubectl.run("promote", "cache", "cache-7").printed())
+                .contains("NODE: wanted one of [cache-0, cache-1, cache-2], got cache-7");
+        assertThat(kubectl.run("cli", "cache", "--client", "no-such-client").printed())
+                .contains("no-such-client cannot be started");
+    }
+
+    void theBundleHoldsNoSecret(Kubectl kubectl, Path file) throws IOException {
+        assertThat(kubectl.run("support-bundle", "cache", "-o", file.toString()).printed())
+                .startsWith("Wrote " + file);
+
+        Map<String, String> texts = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                texts.put(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        assertThat(texts.get("redisreplicaset.yaml")).contains("lastFailover");
+        assertThat(texts.get("pods.yaml")).contains("cache-2");
+        assertThat(texts.get("services.yaml")).contains("cache-ro");
+        assertThat(texts.get("events.yaml")).contains("FailoverCompleted");
+        if (isRouted()) {
+            assertThat(texts.get("nodes/cache-0.metrics")).contains("rrs_node_ready");
+        }
+        assertThat(texts.toString()).doesNotContain(secrets());
+        assertThat(kubectl.run("support-bundle", "cache", "-o", file.toString()).printed())
+                .contains("exists already");
+    }
+
+    /// On a machine that stalls, a switchover may be given up: then the command says so, and is given again.
+    void thePluginPromotes(Kubectl kubectl, String node) {
+        await().atMost(PATIENCE.multipliedBy(2)).untilAsserted(() -> assertThat(
+                        kubectl.run("promote", "cache", node).printed())
+                .startsWith(node + " is master of epoch"));
+        assertThat(set.master()).isEqualTo(node);
     }
 
     /// Only root can give pods addresses that an EndpointSlice may hold.

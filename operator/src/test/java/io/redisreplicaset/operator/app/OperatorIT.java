@@ -129,6 +129,11 @@ final class OperatorIT {
         ObservingChecks observing = new ObservingChecks(set);
         observing.thePageShowsTheFailover(operator.showPage(0), killed);
         observing.itsStagesAreCounted(() -> get("/metrics"));
+        Kubectl kubectl = Kubectl.of(client().getConfiguration(), namespace, disks);
+        observing.thePluginShowsTheSetAndItsFailover(kubectl, killed);
+        observing.thePluginSaysWhatItCannotDo(kubectl);
+        observing.theBundleHoldsNoSecret(kubectl, disks.resolve("bundle.zip"));
+        observing.thePluginPromotes(kubectl, killed);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.redisreplicaset.operator.local;
+package io.redisreplicaset.operator.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

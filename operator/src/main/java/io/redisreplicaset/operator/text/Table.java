@@ -1,15 +1,15 @@
-package io.redisreplicaset.operator.local;
+package io.redisreplicaset.operator.text;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// Rows in columns as `kubectl` prints them: three spaces between, nothing at the end of a line. Pure.
-final class Table {
+public final class Table {
     private static final String GAP = "   ";
 
     private Table() {}
 
-    static List<String> lines(List<String> header, List<List<String>> rows) {
+    public static List<String> lines(List<String> header, List<List<String>> rows) {
         List<List<String>> all = new ArrayList<>();
         all.add(header);
         all.addAll(rows);

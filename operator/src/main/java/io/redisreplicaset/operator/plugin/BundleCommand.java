@@ -1,0 +1,168 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.NodeContainer;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `kubectl rrs support-bundle SET`. No Secret is even read, so none can end up in it.
+@Command(
+        name = "support-bundle",
+        description = "A zip of the set's objects, Events, logs and metrics, and the operator's log. It has no Secret.")
+final class BundleCommand implements Callable<Integer> {
+    private static final int LOG_LINES = 10_000;
+    private static final String OPERATOR_CONTAINER = "operator";
+    private static final Map<String, String> OPERATOR =
+            Map.of("app.kubernetes.io/name", Labels.OPERATOR, "app.kubernetes.io/component", "operator");
+    private static final List<Class<? extends HasMetadata>> KINDS = List.of(
+            Pod.class,
+            PersistentVolumeClaim.class,
+            Service.class,
+            EndpointSlice.class,
+            PodDisruptionBudget.class,
+            NetworkPolicy.class);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "It must not exist yet. Default: <set>-<time>.zip")
+    private @Nullable Path output;
+
+    @Option(names = "--operator-namespace", paramLabel = "NAMESPACE", description = "Default: it is looked for in all.")
+    private @Nullable String operatorNamespace;
+
+    @Override
+    public Integer call() throws PluginProblem, IOException {
+        try (NamedSet named = choice.open()) {
+            RedisReplicaSet set = named.read();
+            Path file = output == null ? Path.of(named.name() + "-" + Instant.now().getEpochSecond() + ".zip") : output;
+            int missing;
+            try (Bundle bundle = create(file)) {
+                addObjects(bundle, named, set);
+                addNodes(bundle, named);
+                addOperators(bundle, named.client());
+                missing = bundle.missing();
+            }
+            String lacks = missing == 0 ? "" : "; " + Bundle.MISSING + " in it names what could not be had";
+            spec.commandLine().getOut().println("Wrote " + file + lacks);
+            return 0;
+        }
+    }
+
+    private static Bundle create(Path file) throws PluginProblem, IOException {
+        try {
+            return new Bundle(Channels.newOutputStream(Files.newByteChannel(
+                    file,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))));
+        } catch (FileAlreadyExistsException exists) {
+            throw new PluginProblem("--output: " + file + " exists already");
+        }
+    }
+
+    private static void addObjects(Bundle bundle, NamedSet named, RedisReplicaSet set) throws IOException {
+        KubernetesClient client = named.client();
+        bundle.add("redisreplicaset.yaml", () -> yaml(client, List.of(set)));
+        for (Class<? extends HasMetadata> kind : KINDS) {
+            bundle.add(HasMetadata.getPlural(kind) + ".yaml", () -> yaml(client, children(named, kind)));
+        }
+        bundle.add("events.yaml", () -> yaml(
+                client,
+                client.v1().events().inNamespace(named.namespace()).list().getItems().stream()
+                        .filter(event -> isAbout(named.name(), event))
+                        .toList()));
+        bundle.add("failovers.txt", () -> String.join("\n", FailoverText.lines(set.getStatus(), named.events(set))));
+    }
+
+    private static <T extends HasMetadata> List<T> children(NamedSet named, Class<T> kind) {
+        return named.client()
+                .resources(kind)
+                .inNamespace(named.namespace())
+                .withLabels(Labels.selector(named.name()))
+                .list()
+                .getItems();
+    }
+
+    /// The set, its pods and its claims, also those that are gone.
+    private static boolean isAbout(String set, Event event) {
+        String name = String.valueOf(event.getInvolvedObject().getName());
+        return name.equals(set)
+                || Names.ordinal(set, name).isPresent()
+                || Names.ordinal("data-" + set, name).isPresent();
+    }
+
+    private static void addNodes(Bundle bundle, NamedSet named) throws IOException {
+        for (Pod pod : bundle.fetch("nodes", () -> children(named, Pod.class)).orElse(List.of())) {
+            String node = pod.getMetadata().getName();
+            addLogs(bundle, "nodes/" + node, named.client(), pod, NodeContainer.NAME);
+            bundle.add("nodes/" + node + ".metrics", () -> named.metrics(node).orElse(""));
+        }
+    }
+
+    /// Their logs only: what was put into their environment is not ours to pass on.
+    private void addOperators(Bundle bundle, KubernetesClient client) throws IOException {
+        var pods = operatorNamespace == null
+                ? client.pods().inAnyNamespace().withLabels(OPERATOR)
+                : client.pods().inNamespace(operatorNamespace).withLabels(OPERATOR);
+        for (Pod pod : bundle.fetch("operator", () -> pods.list().getItems()).orElse(List.of())) {
+            String name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
+            addLogs(bundle, "operator/" + name, client, pod, OPERATOR_CONTAINER);
+        }
+    }
+
+    private static void addLogs(Bundle bundle, String path, KubernetesClient client, Pod pod, String container)
+            throws IOException {
+        PodResource resource = client.pods().resource(pod);
+        bundle.add(path + ".log", () -> resource.inContainer(container)
+                .tailingLines(LOG_LINES)
+                .withReadyWaitTimeout(0)
+                .getLog());
+        if (pod.getStatus().getContainerStatuses().stream().anyMatch(status -> status.getRestartCount() > 0)) {
+            bundle.add(path + ".previous.log", () -> resource.inContainer(container)
+                    .terminated()
+                    .tailingLines(LOG_LINES)
+                    .withReadyWaitTimeout(0)
+                    .getLog());
+        }
+    }
+
+    private static String yaml(KubernetesClient client, List<? extends HasMetadata> objects) {
+        objects.forEach(object -> object.getMetadata().setManagedFields(List.of()));
+        return objects.stream().map(client.getKubernetesSerialization()::asYaml).collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,92 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.LocalPortForward;
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodePorts;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `kubectl rrs cli SET [-- WORD…]`. The nodes' image has neither a shell nor a client, so the client is this machine's.
+@Command(name = "cli", description = "This machine's redis-cli at the master, logged in as the applications are.")
+final class CliCommand implements Callable<Integer> {
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Parameters(index = "1..*", paramLabel = "WORD", description = "For the client: a command; after -- options too.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--node", paramLabel = "NODE", description = "Another node than the master.")
+    private @Nullable String node;
+
+    @Option(names = "--client", paramLabel = "PROGRAM", description = "Default: ${DEFAULT-VALUE}")
+    private String program = "redis-cli";
+
+    @Override
+    public Integer call() throws PluginProblem, IOException, InterruptedException {
+        try (NamedSet named = choice.open()) {
+            RedisReplicaSet set = named.read();
+            String target = target(set);
+            String password = password(named, set);
+            InetAddress loopback = InetAddress.getLoopbackAddress();
+            try (LocalPortForward way = named.pod(target).portForward(NodePorts.REDIS, loopback, 0)) {
+                int code = run(client(program, loopback.getHostAddress(), way.getLocalPort(), password, words));
+                Optional<Throwable> failure = way.getServerThrowables().stream().findFirst();
+                if (code != 0 && failure.isPresent()) {
+                    throw new PluginProblem("no port-forward to " + target + ": " + PluginProblem.words(failure.get()));
+                }
+                return code;
+            }
+        }
+    }
+
+    private String target(RedisReplicaSet set) throws PluginProblem {
+        String target = node == null ? set.getStatus().master() : node;
+        if (target == null) {
+            throw new PluginProblem("the set has no master: name a node with --node");
+        }
+        NamedSet.checkNode(set, "--node", target);
+        return target;
+    }
+
+    private static String password(NamedSet named, RedisReplicaSet set) throws PluginProblem {
+        AuthSpec.SecretRef reference = NodeSecret.reference(set);
+        Secret secret = named.client()
+                .secrets()
+                .inNamespace(named.namespace())
+                .withName(reference.name())
+                .get();
+        return Optional.ofNullable(secret)
+                .flatMap(present -> NodeSecret.password(present, reference.key()))
+                .orElseThrow(() -> new PluginProblem(
+                        "there is no Secret " + reference.name() + " with the key " + reference.key()));
+    }
+
+    /// The password is in the environment: a command line is seen by every user of the machine.
+    static ProcessBuilder client(String program, String host, int port, String password, List<String> words) {
+        List<String> command = new ArrayList<>(List.of(program, "-h", host, "-p", String.valueOf(port)));
+        command.addAll(words);
+        ProcessBuilder client = new ProcessBuilder(command);
+        client.environment().put("REDISCLI_AUTH", password);
+        return client;
+    }
+
+    private int run(ProcessBuilder client) throws PluginProblem, InterruptedException {
+        try {
+            return client.inheritIO().start().waitFor();
+        } catch (IOException missing) {
+            throw new PluginProblem(program + " cannot be started: install it, or name another one with --client");
+        }
+    }
+}

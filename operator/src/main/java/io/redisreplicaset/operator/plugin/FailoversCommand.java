@@ -1,0 +1,30 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// `kubectl rrs failovers SET`
+@Command(
+        name = "failovers",
+        description = "A time line of the set's failovers and switchovers, for as long as the cluster keeps Events.")
+final class FailoversCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Override
+    public Integer call() throws PluginProblem {
+        try (NamedSet named = choice.open()) {
+            RedisReplicaSet set = named.read();
+            FailoverText.lines(set.getStatus(), named.events(set))
+                    .forEach(spec.commandLine().getOut()::println);
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.redisreplicaset.operator.plugin;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.ScopeType;
+
+/// `kubectl rrs`
+@Command(
+        name = "kubectl rrs",
+        description = "Shows and steers RedisReplicaSets.",
+        mixinStandardHelpOptions = true,
+        scope = ScopeType.INHERIT,
+        sortOptions = false,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            StatusCommand.class,
+            FailoversCommand.class,
+            PromoteCommand.class,
+            CliCommand.class,
+            BundleCommand.class,
+            HelpCommand.class
+        })
+public final class KubectlCommand {
+    /// Why a command failed, in one line.
+    public static String reason(Throwable failure) {
+        return PluginProblem.words(failure);
+    }
+}

@@ -1,0 +1,62 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodePorts;
+import java.util.List;
+import java.util.Optional;
+
+/// The set that the user named, and the way to it.
+record NamedSet(KubernetesClient client, String namespace, String name) implements AutoCloseable {
+    Resource<RedisReplicaSet> resource() {
+        return client.resources(RedisReplicaSet.class).inNamespace(namespace).withName(name);
+    }
+
+    RedisReplicaSet read() throws PluginProblem {
+        RedisReplicaSet set = resource().get();
+        if (set == null) {
+            throw new PluginProblem("there is no RedisReplicaSet " + name + " in the namespace " + namespace);
+        }
+        return set;
+    }
+
+    /// Not those of an earlier set of its name.
+    List<Event> events(RedisReplicaSet set) {
+        return client.v1()
+                .events()
+                .inNamespace(namespace)
+                .withField("involvedObject.uid", set.getMetadata().getUid())
+                .list()
+                .getItems();
+    }
+
+    PodResource pod(String node) {
+        return client.pods().inNamespace(namespace).withName(node);
+    }
+
+    /// A node's metrics, by way of the API server: that takes no password of the set.
+    ///
+    /// @throws KubernetesClientException the node does not answer, or the user may not ask it
+    Optional<String> metrics(String node) {
+        return Optional.ofNullable(client.raw(
+                "/api/v1/namespaces/" + namespace + "/pods/" + node + ":" + NodePorts.ADMIN + "/proxy/metrics"));
+    }
+
+    static void checkNode(RedisReplicaSet set, String what, String node) throws PluginProblem {
+        List<String> nodes =
+                set.getStatus().nodes().stream().map(DataNodeStatus::name).toList();
+        if (!nodes.contains(node)) {
+            throw new PluginProblem(what + ": wanted one of " + nodes + ", got " + node);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,101 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.resource.IntentReader;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `kubectl rrs promote SET NODE`
+@Command(name = "promote", description = "Makes a replica the master by a switchover, which loses no write.")
+final class PromoteCommand implements Callable<Integer> {
+    /// Longer than the operator waits for a node that cannot be master yet.
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    private static final Duration LOOK = Duration.ofMillis(250);
+
+    /// The operator writes Events on the side: the one that says why may come after the request is gone.
+    private static final Duration EVENT_DELAY = Duration.ofSeconds(1);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Parameters(index = "1", paramLabel = "NODE", description = "The name of its pod.")
+    private String node = "";
+
+    @Override
+    public Integer call() throws PluginProblem, InterruptedException {
+        try (NamedSet named = choice.open()) {
+            RedisReplicaSet set = named.read();
+            NamedSet.checkNode(set, "NODE", node);
+            Phase phase = set.getStatus().phase();
+            if (phase == Phase.PAUSED || phase == Phase.INVALID) {
+                // The request would wait, and surprise whoever mends the set.
+                throw new PluginProblem("the operator leaves " + named.name() + " alone: "
+                        + set.getStatus().phaseReason());
+            }
+            if (!isMaster(set)) {
+                ask(named);
+                set = await(named);
+            }
+            spec.commandLine()
+                    .getOut()
+                    .println(node + " is master of epoch " + set.getStatus().masterEpoch());
+            return 0;
+        }
+    }
+
+    private void ask(NamedSet named) {
+        var patch = Map.of("metadata", Map.of("annotations", Map.of(IntentReader.SWITCHOVER_TO, node)));
+        named.resource()
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        named.client().getKubernetesSerialization().asJson(patch));
+    }
+
+    /// The operator takes the annotation away when it is done, or has given up.
+    private RedisReplicaSet await(NamedSet named) throws PluginProblem, InterruptedException {
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < PATIENCE.toNanos()) {
+            RedisReplicaSet set = named.read();
+            if (isMaster(set)) {
+                return set;
+            }
+            if (!node.equals(set.getMetadata().getAnnotations().get(IntentReader.SWITCHOVER_TO))) {
+                Thread.sleep(EVENT_DELAY);
+                throw new PluginProblem(node + " was not made master: " + lastFailure(named, set));
+            }
+            Thread.sleep(LOOK);
+        }
+        throw new PluginProblem("no operator has answered within " + PATIENCE.toSeconds() + " s. The request stands;"
+                + " to take it back: kubectl -n " + named.namespace() + " annotate rrs " + named.name() + " "
+                + IntentReader.SWITCHOVER_TO + "-");
+    }
+
+    private boolean isMaster(RedisReplicaSet set) {
+        return node.equals(set.getStatus().master());
+    }
+
+    private static String lastFailure(NamedSet named, RedisReplicaSet set) {
+        return named.events(set).stream()
+                .filter(event -> Reason.SWITCHOVER_FAILED.word().equals(event.getReason()))
+                .max(Comparator.comparing((Event event) -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
+                .map(event -> event.getMessage() + " (" + event.getLastTimestamp() + ")")
+                .orElse("the request was taken back or replaced");
+    }
+}

@@ -1,0 +1,58 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Which set is meant, in kubectl's own words.
+final class SetChoice {
+    private static final int TIMEOUT_MILLIS = 10_000;
+
+    @Parameters(index = "0", paramLabel = "SET", description = "The name of a RedisReplicaSet.")
+    private String name = "";
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "Default: that of the context.")
+    private @Nullable String namespace;
+
+    @Option(names = "--context", paramLabel = "NAME", description = "Of the kubeconfig. Default: the current one.")
+    private @Nullable String context;
+
+    @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Default: $KUBECONFIG, else ~/.kube/config.")
+    private @Nullable Path kubeconfig;
+
+    NamedSet open() throws PluginProblem {
+        Config config = config();
+        config.setConnectionTimeout(TIMEOUT_MILLIS);
+        config.setRequestTimeout(TIMEOUT_MILLIS);
+        // A person waits, and can ask again.
+        config.setRequestRetryBackoffLimit(0);
+        String place = Optional.ofNullable(namespace)
+                .or(() -> Optional.ofNullable(config.getNamespace()))
+                .orElse("default");
+        return new NamedSet(new KubernetesClientBuilder().withConfig(config).build(), place, name);
+    }
+
+    /// The library goes on with some other cluster where a file or a context is not there. Nobody wants to promote a
+    /// node in that one.
+    private Config config() throws PluginProblem {
+        if (kubeconfig != null && !Files.isRegularFile(kubeconfig)) {
+            throw new PluginProblem("--kubeconfig: wanted a file, got " + kubeconfig);
+        }
+        Config config =
+                kubeconfig == null ? Config.autoConfigure(context) : Config.fromKubeconfig(context, kubeconfig.toFile());
+        boolean hasIt = config.getCurrentContext() != null
+                && config.getCurrentContext().getName().equals(context);
+        if (context != null && !hasIt) {
+            throw new PluginProblem("--context: wanted one of the kubeconfig, got " + context);
+        }
+        return config;
+    }
+}

@@ -1,0 +1,69 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// `kubectl rrs status SET`
+@Command(name = "status", description = "The set's tree of nodes with their lag, and what is wrong with it.")
+final class StatusCommand implements Callable<Integer> {
+    private static final String OFFSET = "rrs_node_replication_offset_bytes ";
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Override
+    public Integer call() throws PluginProblem {
+        try (NamedSet named = choice.open()) {
+            RedisReplicaSet set = named.read();
+            StatusText.lines(set, offsets(named, set)).forEach(spec.commandLine().getOut()::println);
+            return 0;
+        }
+    }
+
+    /// The master first: what a replica lacks of that afterwards is lag, and not the time between two questions.
+    private Map<String, Long> offsets(NamedSet named, RedisReplicaSet set) {
+        Map<String, Long> offsets = new ConcurrentHashMap<>();
+        String master = set.getStatus().master();
+        if (master != null && !set.getStatus().nodes().isEmpty()) {
+            ask(named, master, offsets);
+        }
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (DataNodeStatus node : set.getStatus().nodes()) {
+                if (!node.name().equals(master)) {
+                    threads.execute(() -> ask(named, node.name(), offsets));
+                }
+            }
+        }
+        return offsets;
+    }
+
+    private void ask(NamedSet named, String node, Map<String, Long> offsets) {
+        try {
+            named.metrics(node).flatMap(StatusCommand::offset).ifPresent(offset -> offsets.put(node, offset));
+        } catch (KubernetesClientException failed) {
+            spec.commandLine().getErr().println("No offset of " + node + ": " + PluginProblem.words(failed));
+        }
+    }
+
+    static Optional<Long> offset(String metrics) {
+        return metrics.lines()
+                .filter(line -> line.startsWith(OFFSET))
+                .map(line -> new BigDecimal(line.substring(OFFSET.length())).longValue())
+                .findFirst();
+    }
+}

@@ -1,0 +1,116 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.LastFailoverStatus;
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.text.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A set as lines: its phase, the tree of its nodes, and the conditions that want a look. Pure.
+final class StatusText {
+    private static final List<String> HEADER = List.of("NODE", "ROLE", "READY", "LINK", "OFFSET", "LAG");
+    private static final String UNKNOWN = "?";
+
+    private final RedisReplicaSetStatus status;
+    private final Map<String, Long> offsets;
+    private final Map<String, List<String>> rows = new LinkedHashMap<>();
+
+    private StatusText(RedisReplicaSetStatus status, Map<String, Long> offsets) {
+        this.status = status;
+        this.offsets = offsets;
+    }
+
+    /// @param offsets of the nodes that have answered, by name
+    static List<String> lines(RedisReplicaSet set, Map<String, Long> offsets) {
+        RedisReplicaSetStatus status = set.getStatus();
+        String name = set.getMetadata().getNamespace() + "/" + set.getMetadata().getName();
+        Phase phase = status.phase();
+        if (phase == null) {
+            return List.of(name + " has no status: no operator has looked at it yet");
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(name + " is " + phase.word() + " in epoch " + status.epoch() + ": " + status.phaseReason());
+        lines.add("");
+        lines.addAll(new StatusText(status, offsets).tree());
+        List<String> notes = new ArrayList<>(status.conditions().stream()
+                .filter(StatusText::wantsALook)
+                .map(condition -> (condition.status() == ConditionStatus.TRUE ? "" : "Not ")
+                        + condition.type().word() + ": " + condition.message())
+                .toList());
+        Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(notes::add);
+        if (!notes.isEmpty()) {
+            lines.add("");
+            lines.addAll(notes);
+        }
+        return lines;
+    }
+
+    static String lastChange(LastFailoverStatus last) {
+        return "Last change of master: at " + last.at() + " to " + last.to() + ", in " + last.totalMillis() + " ms ("
+                + last.reason() + ")";
+    }
+
+    private static boolean wantsALook(SetCondition condition) {
+        boolean holds = condition.status() == ConditionStatus.TRUE;
+        return switch (condition.type()) {
+            case PROGRESSING, PAUSED, DATA_LOSS_RISK -> holds;
+            // Also the conditions to come: one that is named for what should be so wants a look where it is not.
+            default -> !holds;
+        };
+    }
+
+    /// The master's tree, then the trees of those that follow nobody here, then whoever follows in a circle.
+    private List<String> tree() {
+        status.nodes().stream()
+                .sorted(Comparator.comparing((DataNodeStatus node) -> !node.name().equals(status.master()))
+                        .thenComparing(this::followsANode))
+                .forEachOrdered(node -> draw(node, "", ""));
+        return Table.lines(HEADER, List.copyOf(rows.values()));
+    }
+
+    private boolean followsANode(DataNodeStatus node) {
+        return status.nodes().stream().anyMatch(other -> other.name().equals(node.upstream()));
+    }
+
+    private void draw(DataNodeStatus node, String branch, String stem) {
+        if (rows.putIfAbsent(node.name(), row(node, branch)) != null) {
+            return;
+        }
+        List<DataNodeStatus> below = status.nodes().stream()
+                .filter(other -> node.name().equals(other.upstream()) && !rows.containsKey(other.name()))
+                .toList();
+        for (DataNodeStatus child : below) {
+            boolean isLast = child.equals(below.getLast());
+            draw(child, stem + (isLast ? "└─ " : "├─ "), stem + (isLast ? "   " : "│  "));
+        }
+    }
+
+    private List<String> row(DataNodeStatus node, String branch) {
+        Optional<Long> offset = Optional.ofNullable(offsets.get(node.name()));
+        return List.of(
+                branch + node.name(),
+                Optional.ofNullable(node.role()).map(NodeRole::word).orElse("no answer"),
+                String.valueOf(node.ready()),
+                Optional.ofNullable(node.linkStatus())
+                        .filter(link -> link != LinkStatus.NONE)
+                        .map(LinkStatus::word)
+                        .orElse(""),
+                offset.map(String::valueOf).orElse(UNKNOWN),
+                node.role() == NodeRole.REPLICA ? offset.flatMap(this::lag).orElse(UNKNOWN) : "");
+    }
+
+    private Optional<String> lag(long offset) {
+        return Optional.ofNullable(status.master()).map(offsets::get).map(held -> Math.max(0, held - offset) + " B");
+    }
+}

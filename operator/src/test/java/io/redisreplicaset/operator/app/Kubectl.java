@@ -1,0 +1,53 @@
+package io.redisreplicaset.operator.app;
+
+import io.fabric8.kubernetes.client.Config;
+import io.redisreplicaset.operator.CommittedFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// `kubectl rrs` of a user whose kubeconfig leads to one namespace.
+record Kubectl(Path kubeconfig) {
+    /// @param printed both streams
+    record Result(int code, String printed) {}
+
+    static Kubectl of(Config config, String namespace, Path folder) throws IOException {
+        return new Kubectl(Files.writeString(folder.resolve("kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                current-context: test
+                clusters: [{name: test, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
+                users: [{name: test, user: {token: "%s"}}]
+                contexts: [{name: test, context: {cluster: test, user: test, namespace: %s}}]
+                """.formatted(config.getMasterUrl(), config.getOauthToken(), namespace)));
+    }
+
+    /// In this process, which is faster.
+    Result run(String command, String... more) {
+        StringWriter printed = new StringWriter();
+        List<String> words = new ArrayList<>(List.of(command, "--kubeconfig", kubeconfig.toString()));
+        words.addAll(List.of(more));
+        int code = RrsMain.pluginLine()
+                .setOut(new PrintWriter(printed, true))
+                .setErr(new PrintWriter(printed, true))
+                .execute(words.toArray(String[]::new));
+        return new Result(code, printed.toString());
+    }
+
+    /// By the launcher, as kubectl starts it.
+    Result launch(String... words) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.addFirst(new CommittedFile("operator/target/dist/bin/kubectl-rrs").path().toString());
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("KUBECONFIG", kubeconfig.toString());
+        builder.environment().put("JAVA25_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.waitFor(), printed);
+    }
+}

@@ -1,0 +1,65 @@
+package io.redisreplicaset.operator.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class StatusTextTest {
+    private static String text(String status, Map<String, Long> offsets) {
+        String yaml = "{metadata: {name: cache, namespace: shop}, spec: {}, status: " + status + "}";
+        RedisReplicaSet set = new KubernetesSerialization().unmarshal("---\n" + yaml, RedisReplicaSet.class);
+        return String.join("\n", StatusText.lines(set, offsets)) + "\n";
+    }
+
+    @Test
+    void draws_the_tree_with_each_lag_and_names_only_what_wants_a_look() {
+        String status = """
+                {phase: Degraded, phaseReason: 4 of 5 nodes serve, epoch: 3, master: cache-1,
+                 nodes: [
+                   {name: cache-0},
+                   {name: cache-1, role: master, ready: true, linkStatus: none},
+                   {name: cache-2, role: replica, ready: true, linkStatus: up, upstream: cache-1},
+                   {name: cache-3, role: replica, ready: true, linkStatus: up, upstream: cache-1},
+                   {name: cache-4, role: replica, ready: true, linkStatus: up, upstream: cache-2}],
+                 conditions: [
+                   {type: Ready, status: "False", reason: R, message: one is missing},
+                   {type: QuorumMet, status: "True", reason: R, message: fine},
+                   {type: Paused, status: "False", reason: R, message: fine}]}
+                """;
+
+        assertThat(text(status, Map.of("cache-1", 1_000L, "cache-2", 1_020L, "cache-4", 400L)))
+                .isEqualTo("""
+                        shop/cache is Degraded in epoch 3: 4 of 5 nodes serve
+
+                        NODE            ROLE        READY   LINK   OFFSET   LAG
+                        cache-1         master      true           1000
+                        ├─ cache-2      replica     true    up     1020     0 B
+                        │  └─ cache-4   replica     true    up     400      600 B
+                        └─ cache-3      replica     true    up     ?        ?
+                        cache-0         no answer   false          ?
+
+                        Not Ready: one is missing
+                        """);
+    }
+
+    @Test
+    void nodes_that_follow_in_a_circle_are_each_drawn_once() {
+        String status = "{phase: Blocked, nodes: [{name: a, upstream: b}, {name: b, upstream: a}]}";
+
+        assertThat(text(status, Map.of())).containsOnlyOnce("\na ").containsOnlyOnce("└─ b");
+    }
+
+    @Test
+    void says_so_where_no_operator_has_looked() {
+        assertThat(text("{}", Map.of())).contains("no operator has looked at it");
+    }
+
+    @Test
+    void reads_an_offset_as_prometheus_writes_large_numbers() {
+        assertThat(StatusCommand.offset("# TYPE x\nrrs_node_replication_offset_bytes 1.2345678901E10\n"))
+                .contains(12_345_678_901L);
+    }
+}
