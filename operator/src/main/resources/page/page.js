@@ -102,6 +102,7 @@ function drawTree(set, hasControls) {
     const card = cards.get(node.name);
     setPixels(card, {left: middle(node.name) - CARD.width / 2, top: upper(node.name), width: CARD.width, height});
     drawNode(card, node);
+    card.classList.toggle('top', node === top);
   }
   const lines = new Map(set.nodes.filter(node => places.has(node.said?.upstream)).map(({name, said}) => [name, {
     tone: LINK_TONES[said.link] ?? 'bad',

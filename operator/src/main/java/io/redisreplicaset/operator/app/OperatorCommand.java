@@ -118,7 +118,8 @@ final class OperatorCommand implements Callable<Integer> {
     private void checkPort(String option, int number) {
         if (number < 0 || number > MAX_PORT) {
             throw new ParameterException(
-                    spec.commandLine(), "Invalid value for " + option + ": wanted 0 to " + MAX_PORT + ", got " + number);
+                    spec.commandLine(),
+                    "Invalid value for " + option + ": wanted 0 to " + MAX_PORT + ", got " + number);
         }
     }
 }

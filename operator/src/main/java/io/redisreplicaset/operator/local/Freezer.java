@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Keeps a process stopped, by SIGSTOP.
 ///
-/// A stopped node does not notice that `rrs local` was killed, and would stay for ever. So a shell sends the signal, and
-/// sends SIGCONT when its standard input closes, by whatever cause.
+/// A stopped node does not notice that `rrs local` was killed, and would stay for ever. So a shell sends the signal,
+/// and sends SIGCONT when its standard input closes, by whatever cause.
 final class Freezer implements AutoCloseable {
     private static final String SCRIPT =
             "trap '' HUP INT TERM PIPE; kill -s STOP \"$1\" || exit; echo; read -r _; kill -s CONT \"$1\"";

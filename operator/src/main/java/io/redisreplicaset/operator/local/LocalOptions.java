@@ -13,7 +13,13 @@ import java.util.OptionalInt;
 /// @param pagePort of the page; empty where the user names none
 /// @param nodeProgram `rrs-node`
 public record LocalOptions(
-        Path file, Path folder, int masterPort, int replicaPort, int firstNodePort, OptionalInt pagePort, Path nodeProgram) {
+        Path file,
+        Path folder,
+        int masterPort,
+        int replicaPort,
+        int firstNodePort,
+        OptionalInt pagePort,
+        Path nodeProgram) {
     /// Unless the user says otherwise, the first node's port is so far above the master's.
     static final int NODE_OFFSET = 10;
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /// at the login. That is a firewall that rejects, not one that is silent. The password is only on trial, so the node's
 /// next process is not cut off.
 final class NodeCut {
-    private static final Duration COMMAND = Duration.ofSeconds(3);
+    private static final Duration COMMAND = Duration.ofSeconds(10);
 
     /// A line of CLIENT LIST. CLIENT KILL USER does not know that user.
     private static final Pattern OF_THE_SET = Pattern.compile("(?m)^id=(\\d+) .* user=replicaset\\b");
@@ -88,7 +88,9 @@ final class NodeCut {
             String address = StatusMap.text(peer.get(1), "address");
             int colon = address.lastIndexOf(':');
             words.addAll(List.of(
-                    StatusMap.text(peer.getFirst(), "name"), address.substring(0, colon), address.substring(colon + 1)));
+                    StatusMap.text(peer.getFirst(), "name"),
+                    address.substring(0, colon),
+                    address.substring(colon + 1)));
         }
         return words;
     }

@@ -57,7 +57,8 @@ final class NodeFaults implements Controls, AutoCloseable {
         try {
             switch (button) {
                 case KILL -> process.get().destroyForcibly();
-                case FREEZE -> begin(process.get(), new Frozen(new Freezer(process.get().pid())));
+                case FREEZE ->
+                    begin(process.get(), new Frozen(new Freezer(process.get().pid())));
                 case CUT_OFF -> cutOff(process.get(), local.cutOf(owner));
                 case THAW, RECONNECT -> end(process.get());
             }

@@ -14,6 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.redisreplicaset.operator.topology.FailoverTimeline.Stage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -79,7 +80,7 @@ public final class PageServer implements AutoCloseable {
     /// @param port 0 for a free one
     /// @throws IOException the port is taken
     public PageServer(int port, InstantSource clock) throws IOException {
-        server = HttpServer.create(new InetSocketAddress(HOST, port), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), port), 0);
         server.setExecutor(threads);
         viewers = new Viewers(clock);
         // A server that was never started does not give its port back.

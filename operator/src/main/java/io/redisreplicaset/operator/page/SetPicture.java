@@ -35,7 +35,14 @@ record SetPicture(
 
     /// @param to empty where it was given up
     record Failover(
-            long epoch, String kind, String from, String to, String reason, String outcome, long at, List<Span> spans) {}
+            long epoch,
+            String kind,
+            String from,
+            String to,
+            String reason,
+            String outcome,
+            long at,
+            List<Span> spans) {}
 
     record Span(String stage, long millis) {}
 
@@ -76,7 +83,8 @@ record SetPicture(
             node.status()
                     .known()
                     .filter(_ -> view.record().isMaster(node.name()))
-                    .ifPresent(status -> lag.masterHeld(status.position(), node.status().at()));
+                    .ifPresent(status ->
+                            lag.masterHeld(status.position(), node.status().at()));
         }
         return view.observed().nodes().stream()
                 .map(node -> NodePicture.of(

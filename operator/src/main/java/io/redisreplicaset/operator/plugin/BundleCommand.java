@@ -70,7 +70,8 @@ final class BundleCommand implements Callable<Integer> {
     public Integer call() throws PluginProblem, IOException {
         try (NamedSet named = choice.open()) {
             RedisReplicaSet set = named.read();
-            Path file = output == null ? Path.of(named.name() + "-" + Instant.now().getEpochSecond() + ".zip") : output;
+            Path file =
+                    output == null ? Path.of(named.name() + "-" + Instant.now().getEpochSecond() + ".zip") : output;
             int missing;
             try (Bundle bundle = create(file)) {
                 addObjects(bundle, named, set);
@@ -101,11 +102,13 @@ final class BundleCommand implements Callable<Integer> {
         for (Class<? extends HasMetadata> kind : KINDS) {
             bundle.add(HasMetadata.getPlural(kind) + ".yaml", () -> yaml(client, children(named, kind)));
         }
-        bundle.add("events.yaml", () -> yaml(
-                client,
-                client.v1().events().inNamespace(named.namespace()).list().getItems().stream()
-                        .filter(event -> isAbout(named.name(), event))
-                        .toList()));
+        bundle.add(
+                "events.yaml",
+                () -> yaml(
+                        client,
+                        client.v1().events().inNamespace(named.namespace()).list().getItems().stream()
+                                .filter(event -> isAbout(named.name(), event))
+                                .toList()));
         bundle.add("failovers.txt", () -> String.join("\n", FailoverText.lines(set.getStatus(), named.events(set))));
     }
 
@@ -140,7 +143,8 @@ final class BundleCommand implements Callable<Integer> {
                 ? client.pods().inAnyNamespace().withLabels(OPERATOR)
                 : client.pods().inNamespace(operatorNamespace).withLabels(OPERATOR);
         for (Pod pod : bundle.fetch("operator", () -> pods.list().getItems()).orElse(List.of())) {
-            String name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
+            String name =
+                    pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
             addLogs(bundle, "operator/" + name, client, pod, OPERATOR_CONTAINER);
         }
     }
@@ -148,16 +152,20 @@ final class BundleCommand implements Callable<Integer> {
     private static void addLogs(Bundle bundle, String path, KubernetesClient client, Pod pod, String container)
             throws IOException {
         PodResource resource = client.pods().resource(pod);
-        bundle.add(path + ".log", () -> resource.inContainer(container)
-                .tailingLines(LOG_LINES)
-                .withReadyWaitTimeout(0)
-                .getLog());
+        bundle.add(
+                path + ".log",
+                () -> resource.inContainer(container)
+                        .tailingLines(LOG_LINES)
+                        .withReadyWaitTimeout(0)
+                        .getLog());
         if (pod.getStatus().getContainerStatuses().stream().anyMatch(status -> status.getRestartCount() > 0)) {
-            bundle.add(path + ".previous.log", () -> resource.inContainer(container)
-                    .terminated()
-                    .tailingLines(LOG_LINES)
-                    .withReadyWaitTimeout(0)
-                    .getLog());
+            bundle.add(
+                    path + ".previous.log",
+                    () -> resource.inContainer(container)
+                            .terminated()
+                            .tailingLines(LOG_LINES)
+                            .withReadyWaitTimeout(0)
+                            .getLog());
         }
     }
 

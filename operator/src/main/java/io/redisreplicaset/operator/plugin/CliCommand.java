@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `kubectl rrs cli SET [-- WORD…]`. The nodes' image has neither a shell nor a client, so the client is this machine's.
+/// `kubectl rrs cli SET [-- WORD…]`. The nodes' image has neither a shell nor a client, so the client is this
+/// machine's.
 @Command(name = "cli", description = "This machine's redis-cli at the master, logged in as the applications are.")
 final class CliCommand implements Callable<Integer> {
     @Mixin

@@ -46,8 +46,9 @@ final class SetChoice {
         if (kubeconfig != null && !Files.isRegularFile(kubeconfig)) {
             throw new PluginProblem("--kubeconfig: wanted a file, got " + kubeconfig);
         }
-        Config config =
-                kubeconfig == null ? Config.autoConfigure(context) : Config.fromKubeconfig(context, kubeconfig.toFile());
+        Config config = kubeconfig == null
+                ? Config.autoConfigure(context)
+                : Config.fromKubeconfig(context, kubeconfig.toFile());
         boolean hasIt = config.getCurrentContext() != null
                 && config.getCurrentContext().getName().equals(context);
         if (context != null && !hasIt) {

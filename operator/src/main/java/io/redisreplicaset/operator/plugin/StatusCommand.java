@@ -30,7 +30,8 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() throws PluginProblem {
         try (NamedSet named = choice.open()) {
             RedisReplicaSet set = named.read();
-            StatusText.lines(set, offsets(named, set)).forEach(spec.commandLine().getOut()::println);
+            StatusText.lines(set, offsets(named, set))
+                    .forEach(spec.commandLine().getOut()::println);
             return 0;
         }
     }

@@ -73,7 +73,8 @@ final class StatusText {
     /// The master's tree, then the trees of those that follow nobody here, then whoever follows in a circle.
     private List<String> tree() {
         status.nodes().stream()
-                .sorted(Comparator.comparing((DataNodeStatus node) -> !node.name().equals(status.master()))
+                .sorted(Comparator.comparing(
+                                (DataNodeStatus node) -> !node.name().equals(status.master()))
                         .thenComparing(this::followsANode))
                 .forEachOrdered(node -> draw(node, "", ""));
         return Table.lines(HEADER, List.copyOf(rows.values()));

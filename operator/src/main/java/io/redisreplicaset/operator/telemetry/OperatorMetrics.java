@@ -35,7 +35,13 @@ public final class OperatorMetrics {
     ///
     /// @param masterChanges failovers and switchovers since it was made
     public record SetFigures(
-            Phase phase, long epoch, int wantedNodes, int readyNodes, boolean hasMaster, boolean quorumIsMet, int masterChanges) {}
+            Phase phase,
+            long epoch,
+            int wantedNodes,
+            int readyNodes,
+            boolean hasMaster,
+            boolean quorumIsMet,
+            int masterChanges) {}
 
     /// How an attempt to change the epoch ended.
     ///
@@ -66,7 +72,8 @@ public final class OperatorMetrics {
         beginAtZero();
     }
 
-    /// A series that appears with the value 1 has not increased, for Prometheus: no alert would see the first of a kind.
+    /// A series that appears with the value 1 has not increased, for Prometheus: no alert would see the first of a
+    /// kind.
     private void beginAtZero() {
         Arrays.stream(Reason.values()).forEach(this::events);
         for (FailoverKind kind : List.of(FailoverKind.FAILOVER, FailoverKind.SWITCHOVER)) {
@@ -170,7 +177,8 @@ public final class OperatorMetrics {
     /// rrs_operator_failover_stage_duration_seconds{kind,stage}, of those that were completed.
     public void timed(FailoverTimeline timeline) {
         if (timeline.isCompleted()) {
-            timeline.spans().forEach(span -> stage(timeline.kind(), span.stage()).record(Duration.ofMillis(span.millis())));
+            timeline.spans()
+                    .forEach(span -> stage(timeline.kind(), span.stage()).record(Duration.ofMillis(span.millis())));
         }
     }
 

@@ -75,15 +75,17 @@ public record FailoverTimeline(
         String stages = spans.stream()
                 .map(span -> span.stage().word() + " " + span.millis() + " ms")
                 .collect(Collectors.joining(", "));
-        return "The " + kind.words() + " of epoch " + epoch + from.map(" from "::concat).orElse("")
-                + to.map(" to "::concat).orElse("") + " took " + totalMillis() + " ms (" + stages + "): " + reason;
+        return "The " + kind.words() + " of epoch " + epoch
+                + from.map(" from "::concat).orElse("") + to.map(" to "::concat).orElse("") + " took " + totalMillis()
+                + " ms (" + stages + "): " + reason;
     }
 
     /// The stages that a [#sentence] names.
     public static List<Span> spansOf(String sentence) {
         return SPAN.matcher(sentence)
                 .results()
-                .map(span -> new Span(Stage.valueOf(span.group(1).toUpperCase(Locale.ROOT)), Long.parseLong(span.group(2))))
+                .map(span ->
+                        new Span(Stage.valueOf(span.group(1).toUpperCase(Locale.ROOT)), Long.parseLong(span.group(2))))
                 .toList();
     }
 }

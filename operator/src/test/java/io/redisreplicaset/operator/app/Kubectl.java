@@ -17,7 +17,8 @@ record Kubectl(Path kubeconfig) {
     record Result(int code, String printed) {}
 
     static Kubectl of(Config config, String namespace, Path folder) throws IOException {
-        return new Kubectl(Files.writeString(folder.resolve("kubeconfig"), """
+        return new Kubectl(Files.writeString(
+                folder.resolve("kubeconfig"), """
                 apiVersion: v1
                 kind: Config
                 current-context: test
@@ -42,7 +43,8 @@ record Kubectl(Path kubeconfig) {
     /// By the launcher, as kubectl starts it.
     Result launch(String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(words));
-        command.addFirst(new CommittedFile("operator/target/dist/bin/kubectl-rrs").path().toString());
+        command.addFirst(
+                new CommittedFile("operator/target/dist/bin/kubectl-rrs").path().toString());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
         builder.environment().put("JAVA25_HOME", System.getProperty("java.home"));

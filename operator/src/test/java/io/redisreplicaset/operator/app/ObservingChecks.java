@@ -73,7 +73,8 @@ record ObservingChecks(OperatedSet set) {
         assertThat(kubectl.run("status", "cache", "-n", "default"))
                 .isEqualTo(new Kubectl.Result(
                         1, "kubectl rrs status: there is no RedisReplicaSet cache in the namespace default\n"));
-        assertThat(kubectl.run("promote", "cache", "cache-0", "--context", "other").printed())
+        assertThat(kubectl.run("promote", "cache", "cache-0", "--context", "other")
+                        .printed())
                 .contains("--context: wanted one of the kubeconfig, got other");
         assertThat(kubectl.run("promote", "cache", "cache-7").printed())
                 .contains("NODE: wanted one of [cache-0, cache-1, cache-2], got cache-7");
@@ -105,9 +106,10 @@ record ObservingChecks(OperatedSet set) {
 
     /// On a machine that stalls, a switchover may be given up: then the command says so, and is given again.
     void thePluginPromotes(Kubectl kubectl, String node) {
-        await().atMost(PATIENCE.multipliedBy(2)).untilAsserted(() -> assertThat(
-                        kubectl.run("promote", "cache", node).printed())
-                .startsWith(node + " is master of epoch"));
+        await().atMost(PATIENCE.multipliedBy(2))
+                .untilAsserted(
+                        () -> assertThat(kubectl.run("promote", "cache", node).printed())
+                                .startsWith(node + " is master of epoch"));
         assertThat(set.master()).isEqualTo(node);
     }
 

@@ -38,8 +38,9 @@ final class FailoverStopwatchTest {
         stopwatch.carriedOut(LEAD, NOW.plusMillis(100));
 
         assertThat(told.getFirst().sentence())
-                .isEqualTo("The failover of epoch 9 from " + SetSketch.name(0) + " to " + SetSketch.name(1)
-                        + " took 300 ms (detect 200 ms, fence 20 ms, select 10 ms, promote 30 ms, route 40 ms): silent");
+                .isEqualTo(
+                        "The failover of epoch 9 from " + SetSketch.name(0) + " to " + SetSketch.name(1)
+                                + " took 300 ms (detect 200 ms, fence 20 ms, select 10 ms, promote 30 ms, route 40 ms): silent");
         assertThat(told.getFirst().outcome()).isEqualTo("holds the most");
     }
 

@@ -53,6 +53,7 @@ final class InstallIT {
                         "replicaCount: 2",
                         "{rbac: {scope: namespace}, watchNamespaces: [market, bank]}",
                         "crds: {keep: false}",
+                        "{page: {enabled: true}, dashboard: {enabled: true}}",
                         "{nodeSelector: {a: b}, tolerations: [{operator: Exists}], priorityClassName: system-cluster-critical}",
                         "{imagePullSecrets: [{name: s}], podLabels: {a: b}, podAnnotations: {c: d}}")
                 .map(values -> dynamicTest(values, () -> apply(Manifests.ofChart(values), true)));

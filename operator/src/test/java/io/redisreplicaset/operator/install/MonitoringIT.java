@@ -54,7 +54,8 @@ final class MonitoringIT {
     private static String ofANode(Path folder) throws IOException {
         int port = FreePorts.inARow(2);
         String admin = String.valueOf(port + 1);
-        RealNode node = RealNode.start(folder, port, "set", "cache-0", "--admin-port", admin, "--admin-bind", "127.0.0.1");
+        RealNode node =
+                RealNode.start(folder, port, "set", "cache-0", "--admin-port", admin, "--admin-bind", "127.0.0.1");
         try {
             return await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
@@ -87,9 +88,10 @@ final class MonitoringIT {
     void alerts_ask_only_for_what_is_exported() {
         assertThat(alerts())
                 .isNotEmpty()
-                .allSatisfy(alert -> assertThat(EXPORTED.lacks(alert.path("expr").asText()))
-                        .as(alert.path("alert").asText())
-                        .isEmpty());
+                .allSatisfy(
+                        alert -> assertThat(EXPORTED.lacks(alert.path("expr").asText()))
+                                .as(alert.path("alert").asText())
+                                .isEmpty());
     }
 
     @Test
@@ -127,10 +129,11 @@ final class MonitoringIT {
                 .toList();
 
         assertThat(alerts()).extracting(alert -> alert.path("alert").asText()).isEqualTo(sections);
-        assertThat(alerts()).allSatisfy(alert -> assertThat(
-                        alert.at("/annotations/runbook_url").asText())
-                .isEqualTo("https://wiki.example.com/rrs#"
-                        + alert.path("alert").asText().toLowerCase(Locale.ROOT)));
+        assertThat(alerts())
+                .allSatisfy(
+                        alert -> assertThat(alert.at("/annotations/runbook_url").asText())
+                                .isEqualTo("https://wiki.example.com/rrs#"
+                                        + alert.path("alert").asText().toLowerCase(Locale.ROOT)));
     }
 
     /// Else Prometheus puts the operator's own namespace in its place.

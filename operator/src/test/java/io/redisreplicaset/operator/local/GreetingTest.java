@@ -9,10 +9,19 @@ import org.junit.jupiter.api.Test;
 final class GreetingTest {
     @Test
     void says_where_the_set_is_and_what_to_try() {
-        LocalOptions options =
-                new LocalOptions(Path.of("cache.yaml"), Path.of("local-data"), 7000, 7001, 7010, OptionalInt.empty(), Path.of("rrs-node"));
+        LocalOptions options = new LocalOptions(
+                Path.of("cache.yaml"),
+                Path.of("local-data"),
+                7000,
+                7001,
+                7010,
+                OptionalInt.empty(),
+                Path.of("rrs-node"));
 
-        assertThat(String.join("\n", Greeting.lines(options, "cache", Path.of("/home/me/local-data/cache"), "http://127.0.0.1:7002/")))
+        assertThat(String.join(
+                        "\n",
+                        Greeting.lines(
+                                options, "cache", Path.of("/home/me/local-data/cache"), "http://127.0.0.1:7002/")))
                 .isEqualTo("""
                         Set cache: port 7000 leads to the master, 7001 to the replicas, nodes from 7010.
                         Each node also answers as a Sentinel, from port 7060.

@@ -33,9 +33,10 @@ final class LocalPageIT {
 
     @Test
     void each_button_brings_a_failover_that_the_page_explains() throws IOException, InterruptedException {
-        try (Browser started = Browser.start(folder, 1280, 1260)) {
+        try (Browser started = Browser.start(folder, 1280, 1305)) {
             browser = started;
-            set = RunningSet.start(folder, RunningSet.spec(3, "durability: Quorum")).awaitWhole(3);
+            set = RunningSet.start(folder, RunningSet.spec(3, "durability: Quorum"))
+                    .awaitWhole(3);
             browser.open(address());
             browser.awaitText(card(set.master()), "master", "open");
             assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
@@ -92,17 +93,21 @@ final class LocalPageIT {
         browser.awaitText(card(old), "cut off", "has closed its writes by itself");
         browser.awaitText("#now", "2 of 3 nodes serve", "0 B");
         // It lives, and has heard of neither the new master nor the new value.
-        assertThat(NodeTalk.ask(set.nodePort(old), "INFO", "replication")).contains("role:master", "connected_slaves:0");
+        assertThat(NodeTalk.ask(set.nodePort(old), "INFO", "replication"))
+                .contains("role:master", "connected_slaves:0");
         assertThat(NodeTalk.ask(set.nodePort(old), "SET", "greeting", "astray")).isNotEqualTo("OK");
         return old;
     }
 
     private void noFrozenNodeOutlivesAKill() throws IOException {
-        List<ProcessHandle> nodes =
-                set.nodePids().stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+        List<ProcessHandle> nodes = set.nodePids().stream()
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .toList();
         long pid = set.pidOf("cache-1");
-        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/freeze")).contains(" 200 ");
-        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/cut-off")).contains(" 409 ");
+        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/freeze"))
+                .contains(" 200 ");
+        assertThat(new PageVisit(address()).answer("POST /nodes/cache-1/cut-off"))
+                .contains(" 409 ");
         set.awaitThat("a stopped process", () -> isStopped(pid));
 
         ProcessHandle.of(set.pid()).orElseThrow().destroyForcibly();
@@ -126,6 +131,9 @@ final class LocalPageIT {
                 "route",
                 old + ": ",
                 "that promised");
+        // From here on no card moves away from under the next click.
+        browser.awaitText(".node.top", set.master(), "leads epoch");
+        browser.awaitText("#tree", "follows " + set.master());
     }
 
     private void awaitReplica(String node) {

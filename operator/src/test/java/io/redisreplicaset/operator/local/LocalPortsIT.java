@@ -25,8 +25,8 @@ final class LocalPortsIT {
     private final int port = FreePorts.inARow(130);
     private final QuietDisplay display = new QuietDisplay();
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final LocalPorts ports = new LocalPorts(
-            new LocalOptions(Path.of("f"), Path.of("d"), port, port + 1, port + 10, OptionalInt.empty(), Path.of("rrs-node")));
+    private final LocalPorts ports = new LocalPorts(new LocalOptions(
+            Path.of("f"), Path.of("d"), port, port + 1, port + 10, OptionalInt.empty(), Path.of("rrs-node")));
 
     @Test
     void a_node_of_an_earlier_run_is_waited_for() throws IOException {

@@ -36,6 +36,7 @@ final class LocalPortsTest {
     }
 
     private static LocalPorts ports(int master, int replica, int node) {
-        return new LocalPorts(new LocalOptions(Path.of("f"), Path.of("d"), master, replica, node, OptionalInt.empty(), Path.of("rrs-node")));
+        return new LocalPorts(new LocalOptions(
+                Path.of("f"), Path.of("d"), master, replica, node, OptionalInt.empty(), Path.of("rrs-node")));
     }
 }

@@ -105,7 +105,8 @@ final class LocalRefusalsIT {
     }
 
     private String refusal() {
-        LocalOptions options = new LocalOptions(file(), data(), port, port + 1, port + 10, OptionalInt.empty(), RunningSet.NODE_PROGRAM);
+        LocalOptions options = new LocalOptions(
+                file(), data(), port, port + 1, port + 10, OptionalInt.empty(), RunningSet.NODE_PROGRAM);
         LocalRun run = new LocalRun(options, display, new SteadyClock());
         LocalProblem problem = catchThrowableOfType(LocalProblem.class, run::run);
         return String.valueOf(problem.getMessage());

@@ -45,8 +45,7 @@ public final class Browser implements AutoCloseable {
     public static Browser start(Path folder, int width, int height) throws IOException {
         Optional<Path> chromium = onPath("chromium");
         Optional<Path> program = onPath("chromedriver");
-        Assumptions.assumeTrue(
-                chromium.isPresent() && program.isPresent(), "no chromium and chromedriver on the PATH");
+        Assumptions.assumeTrue(chromium.isPresent() && program.isPresent(), "no chromium and chromedriver on the PATH");
         int port = FreePorts.inARow(1);
         Process driver = new ProcessBuilder(program.get().toString(), "--port=" + port)
                 .redirectErrorStream(true)
@@ -87,9 +86,10 @@ public final class Browser implements AutoCloseable {
     }
 
     private void begin(Path chromium, List<String> flags) throws IOException {
-        await("chromedriver").atMost(PATIENCE).ignoreExceptions().until(() -> call("GET", "/status", Map.of())
-                .path("ready")
-                .asBoolean());
+        await("chromedriver")
+                .atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> call("GET", "/status", Map.of()).path("ready").asBoolean());
         Map<String, Object> wanted = Map.of(
                 "goog:chromeOptions", Map.of("binary", chromium.toString(), "args", flags),
                 "goog:loggingPrefs", Map.of("browser", "SEVERE"));
@@ -117,9 +117,11 @@ public final class Browser implements AutoCloseable {
     }
 
     public void awaitText(String selector, String... parts) {
-        await(selector).atMost(PATIENCE).untilAsserted(() -> assertThat(text(selector))
-                .as("%s of the page\n%s\n", selector, text("body"))
-                .contains(parts));
+        await(selector)
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(text(selector))
+                        .as("%s of the page\n%s\n", selector, text("body"))
+                        .contains(parts));
     }
 
     /// With the mouse, as soon as it is there and nothing covers it.

@@ -43,7 +43,8 @@ final class PageServerIT {
     private ShownSet set(String id) {
         RedisReplicaSet resource = new RedisReplicaSet();
         resource.setSpec(SpecYaml.spec("{replicas: 3}"));
-        SetSketch sketch = SetSketch.running(3).with(1, node -> node.offset = 60).with(2, node -> node.silent());
+        SetSketch sketch =
+                SetSketch.running(3).with(1, node -> node.offset = 60).with(2, node -> node.silent());
         boolean isHuge = hugeFrames.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
         String entrance = isHuge ? "x".repeat(HUGE_CHARS) : "Service";
         return new ShownSet(id, entrance, resource, () -> Optional.of(sketch.view()), journal);

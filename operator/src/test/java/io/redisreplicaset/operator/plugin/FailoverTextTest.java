@@ -28,7 +28,14 @@ final class FailoverTextTest {
     void puts_the_events_of_one_second_in_their_order_and_draws_the_stages() {
         List<Span> spans = List.of(new Span(Stage.DETECT, 20), new Span(Stage.FENCE, 30), new Span(Stage.ROUTE, 0));
         String timed = new FailoverTimeline(
-                        2, FailoverKind.FAILOVER, Optional.of("a"), Optional.of("b"), "a is gone", "", Instant.EPOCH, spans)
+                        2,
+                        FailoverKind.FAILOVER,
+                        Optional.of("a"),
+                        Optional.of("b"),
+                        "a is gone",
+                        "",
+                        Instant.EPOCH,
+                        spans)
                 .sentence();
         List<Event> events = List.of(
                 event("FailoverTimed", timed, "10:00:01", "10:00:01"),

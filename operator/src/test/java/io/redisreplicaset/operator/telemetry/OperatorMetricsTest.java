@@ -89,7 +89,8 @@ final class OperatorMetricsTest {
         metrics.saw(CACHE, figures(Phase.RUNNING));
         metrics.forget(CACHE);
 
-        metrics.saw(new SetReference("shop", "cache", "uid-2"), new SetFigures(Phase.CREATING, 1, 3, 0, false, false, 0));
+        metrics.saw(
+                new SetReference("shop", "cache", "uid-2"), new SetFigures(Phase.CREATING, 1, 3, 0, false, false, 0));
 
         assertThat(lines()).contains("rrs_operator_set_epoch{namespace=\"shop\",set=\"cache\"} 1.0");
     }
