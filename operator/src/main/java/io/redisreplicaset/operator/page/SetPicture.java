@@ -52,7 +52,7 @@ record SetPicture(
         return new SetPicture(
                 set.id(),
                 phaseOf(set),
-                status.phaseReason(),
+                Objects.requireNonNullElse(status.phaseReason(), ""),
                 status.epoch(),
                 set.resource().getSpec().durability(),
                 set.resource().getSpec().topology().type(),

@@ -43,7 +43,7 @@ final class FailoverText {
         events.stream()
                 .filter(event -> event.getReason() != null && REASONS.contains(event.getReason()))
                 .flatMap(FailoverText::occasions)
-                .sorted(Comparator.comparing(Line::at).thenComparing(line -> REASONS.indexOf(line.reason())))
+                .sorted(Comparator.comparing(Line::at).thenComparingInt(line -> REASONS.indexOf(line.reason())))
                 .forEachOrdered(line -> lines.addAll(draw(line)));
         lines.add("Failovers and switchovers since the set was made: " + status.failovers());
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(lines::add);

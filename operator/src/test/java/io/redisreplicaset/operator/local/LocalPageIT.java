@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,37 +26,46 @@ final class LocalPageIT {
     private RunningSet set;
     private Browser browser;
 
+    @BeforeAll
+    static void needABrowser() {
+        Browser.assumeInstalled();
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        set = RunningSet.start(folder, RunningSet.spec(3, "durability: Quorum"));
+        browser = Browser.start(folder, 1280, 1305);
+    }
+
     @AfterEach
-    void stop() throws InterruptedException {
-        if (set != null) {
+    void stop() throws IOException, InterruptedException {
+        try {
+            browser.close();
+        } finally {
             set.stop();
         }
     }
 
     @Test
-    void each_button_brings_a_failover_that_the_page_explains() throws IOException, InterruptedException {
-        try (Browser started = Browser.start(folder, 1280, 1305)) {
-            browser = started;
-            set = RunningSet.start(folder, RunningSet.spec(3, "durability: Quorum"))
-                    .awaitWhole(3);
-            browser.open(address());
-            browser.awaitText(card(set.master()), "master", "open");
-            assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
+    void each_button_brings_a_failover_that_the_page_explains() throws IOException {
+        set.awaitWhole(3);
+        browser.open(address());
+        browser.awaitText(card(set.master()), "master", "open");
+        assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
 
-            freezeTheMaster();
-            killTheMaster();
-            String cut = cutOffTheMaster();
-            takePicture();
-            press(cut, "reconnect");
-            awaitReplica(cut);
+        freezeTheMaster();
+        killTheMaster();
+        String cut = cutOffTheMaster();
+        takePicture();
+        press(cut, "reconnect");
+        awaitReplica(cut);
 
-            assertThat(NodeTalk.ask(set.nodePort(cut), "GET", "greeting")).isEqualTo("again");
-            assertThat(browser.errors()).isEmpty();
-            assertThat(new PageVisit(address()).frame("").toString()).doesNotContain(set.password());
-            browser.open(address().replace("127.0.0.1", "rebound.test"));
-            browser.awaitText("body", "Host: wanted localhost");
-            noFrozenNodeOutlivesAKill();
-        }
+        assertThat(NodeTalk.ask(set.nodePort(cut), "GET", "greeting")).isEqualTo("again");
+        assertThat(browser.errors()).isEmpty();
+        assertThat(new PageVisit(address()).frame("").toString()).doesNotContain(set.password());
+        browser.open(address().replace("127.0.0.1", "rebound.test"));
+        browser.awaitText("body", "Host: wanted localhost");
+        noFrozenNodeOutlivesAKill();
     }
 
     private void freezeTheMaster() throws IOException {

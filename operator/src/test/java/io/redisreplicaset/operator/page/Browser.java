@@ -42,18 +42,20 @@ public final class Browser implements AutoCloseable {
     }
 
     /// Skips the test where there is no Chromium.
+    public static void assumeInstalled() {
+        boolean isInstalled = onPath("chromium").isPresent();
+        Assumptions.assumeTrue(isInstalled && onPath("chromedriver").isPresent(), "no chromium and chromedriver");
+    }
+
     public static Browser start(Path folder, int width, int height) throws IOException {
-        Optional<Path> chromium = onPath("chromium");
-        Optional<Path> program = onPath("chromedriver");
-        Assumptions.assumeTrue(chromium.isPresent() && program.isPresent(), "no chromium and chromedriver on the PATH");
         int port = FreePorts.inARow(1);
-        Process driver = new ProcessBuilder(program.get().toString(), "--port=" + port)
+        Process driver = new ProcessBuilder("chromedriver", "--port=" + port)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("chromedriver.log").toFile())
                 .start();
         Browser browser = new Browser(driver, port);
         try {
-            browser.begin(chromium.get(), flags(folder, width, height));
+            browser.begin(onPath("chromium").orElseThrow(), flags(folder, width, height));
         } catch (RuntimeException | IOException failed) {
             browser.close();
             throw failed;
