@@ -10,6 +10,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.text.Table;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,7 +59,8 @@ final class StatusText {
     }
 
     static String lastChange(LastFailoverStatus last) {
-        return "Last change of master: at " + last.at() + " to " + last.to() + ", in " + last.totalMillis() + " ms ("
+        Instant at = last.at().truncatedTo(ChronoUnit.SECONDS);
+        return "Last change of master: at " + at + " to " + last.to() + ", in " + last.totalMillis() + " ms ("
                 + last.reason() + ")";
     }
 

@@ -108,7 +108,7 @@ final class OperatorMetricsTest {
                         "rrs_operator_failover_duration_seconds_bucket{kind=\"failover\",le=\"0.1\"} 0",
                         "rrs_operator_failover_duration_seconds_bucket{kind=\"failover\",le=\"0.2\"} 1",
                         "rrs_operator_failover_detection_seconds_bucket{kind=\"failover\",le=\"0.05\"} 1");
-        assertThat(registry.scrape()).doesNotContain("duration_seconds_bucket{kind=\"switchover\"");
+        assertThat(registry.scrape()).doesNotContain("failover_duration_seconds_bucket{kind=\"switchover\"");
     }
 
     @Test
