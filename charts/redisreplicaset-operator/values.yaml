@@ -51,11 +51,29 @@ tolerations: []
 affinity: {}
 priorityClassName: ""
 
+page:
+  # A page that shows the sets and their failovers. It listens on the pod's loopback address: use kubectl port-forward.
+  enabled: false
+  port: 8081
+
 podMonitor:
   # PodMonitors for the operator and for the data nodes. Needs the Prometheus operator's CRDs.
   enabled: false
   labels: {}
   interval: 15s
+
+prometheusRule:
+  # Alerts on what the PodMonitors scrape. Needs the Prometheus operator's CRDs.
+  enabled: false
+  labels: {}
+  # Where those on call can read the chart's RUNBOOK.md; each alert links to its section there.
+  runbookUrl: RUNBOOK.md
+
+dashboard:
+  # A ConfigMap with a Grafana dashboard, labelled for the sidecar that loads dashboards.
+  enabled: false
+  labels:
+    grafana_dashboard: "1"
 
 nameOverride: ""
 fullnameOverride: ""

@@ -34,7 +34,10 @@ final class ArchitectureTest {
             Map.entry("tls", Set.of("api", "topology", "desired")),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
-            Map.entry("telemetry", Set.of("api")),
+            Map.entry("telemetry", Set.of("api", "topology")),
+            Map.entry("text", Set.of()),
+            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "text")),
+            Map.entry("page", Set.of("api", "topology")),
             Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
             Map.entry(
                     "reconcile",
@@ -46,6 +49,7 @@ final class ArchitectureTest {
                             "resource",
                             "desired",
                             "telemetry",
+                            "page",
                             "profile",
                             "tls",
                             "coordinator")),
@@ -59,6 +63,8 @@ final class ArchitectureTest {
                             "resource",
                             "desired",
                             "node",
+                            "text",
+                            "page",
                             "profile",
                             "coordinator")),
             Map.entry(
@@ -74,9 +80,11 @@ final class ArchitectureTest {
                             "telemetry",
                             "coordinator",
                             "reconcile",
+                            "page",
+                            "plugin",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls"};
+    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls", "text"};
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
@@ -16,12 +17,14 @@ import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.page.SetJournal;
 import io.redisreplicaset.operator.resource.IntentReader;
 import io.redisreplicaset.operator.resource.RecordInStatus;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.FailoverTimeline;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -47,6 +50,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
     private final Commands commands;
+    private final SetJournal journal = new SetJournal();
 
     /// As it was accepted last, with the annotations of then.
     private volatile RedisReplicaSet wanted;
@@ -70,6 +74,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The spec and the annotations from now on.
     void accept(RedisReplicaSet set) {
         wanted = set;
+    }
+
+    SetJournal journal() {
+        return journal;
     }
 
     VolumeCare volumes() {
@@ -209,6 +217,16 @@ final class KubernetesSetRuntime implements SetRuntime {
     public void tell(Action.Emit event) {
         cluster.events().tell(reference, event.reason(), event.message(), event.node());
         commands.heard(event.reason());
+        journal.add(event, cluster.wallClock().instant());
+    }
+
+    @Override
+    public void timed(FailoverTimeline timeline) {
+        journal.add(timeline);
+        cluster.metrics().timed(timeline);
+        if (timeline.isCompleted()) {
+            cluster.events().tell(reference, Reason.FAILOVER_TIMED, timeline.sentence());
+        }
     }
 
     @Override

@@ -126,6 +126,14 @@ final class OperatorIT {
                 .untilAsserted(() ->
                         assertThat(set.reasons()).contains("FailoverStarted", "FailoverCompleted", "NodeRestarted"));
         assertNothingIsWritten();
+        ObservingChecks observing = new ObservingChecks(set);
+        observing.thePageShowsTheFailover(operator.showPage(0), killed);
+        observing.itsStagesAreCounted(() -> get("/metrics"));
+        Kubectl kubectl = Kubectl.of(client().getConfiguration(), namespace, disks);
+        observing.thePluginShowsTheSetAndItsFailover(kubectl, killed);
+        observing.thePluginSaysWhatItCannotDo(kubectl);
+        observing.theBundleHoldsNoSecret(kubectl, disks.resolve("bundle.zip"));
+        observing.thePluginPromotes(kubectl, killed);
     }
 
     @Test
