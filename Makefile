@@ -62,8 +62,10 @@ cluster-down: ## Stop it, and take its containers and its data away.
 	@config/cluster/down
 
 .PHONY: compat
-compat: build ## Run the test suite of Redis 7.0.15 itself (its files that can pass) against the node.
+compat: build ## Run the test suite of Redis 7.0.15 itself against the node, alone and mixed with real servers.
 	@config/compat/run
+	@config/compat/run external
+	@config/compat/run mixed
 	@config/compat/run sentinel
 
 .PHONY: fuzz
