@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.config;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// One thing that can be configured.
@@ -18,9 +17,9 @@ public final class Directive<T> {
         PROTECTED
     }
 
-    private static final AtomicInteger MADE = new AtomicInteger();
+    private static int made;
 
-    private final int number = MADE.getAndIncrement();
+    private final int number = nextNumber();
     private final String name;
     private final @Nullable String alias;
     private final ValueType<T> type;
@@ -44,6 +43,10 @@ public final class Directive<T> {
         this.change = change;
         this.isSecret = isSecret;
         this.hasEffect = hasEffect;
+    }
+
+    private static synchronized int nextNumber() {
+        return made++;
     }
 
     /// No other directive has it, and they count from 0: the place of its value in [Settings].
