@@ -84,7 +84,8 @@ final class ArchitectureTest {
                             "plugin",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls", "text"};
+    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls", "text"
+    };
 
     private static final JavaClasses OURS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

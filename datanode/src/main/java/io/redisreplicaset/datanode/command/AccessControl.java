@@ -2,11 +2,11 @@ package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.acl.AclLog;
 import io.redisreplicaset.datanode.acl.Denial;
-import io.redisreplicaset.datanode.acl.RuleException;
-import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.KeyAccess;
 import io.redisreplicaset.datanode.acl.KnownCommand;
 import io.redisreplicaset.datanode.acl.KnownCommands;
+import io.redisreplicaset.datanode.acl.RuleException;
+import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.acl.Users;
 import io.redisreplicaset.datanode.config.Directives;

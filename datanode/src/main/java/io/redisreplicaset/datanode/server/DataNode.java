@@ -139,7 +139,13 @@ final class DataNode {
         List<EnginePart> parts =
                 new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
         List<InfoSource> info = new ArrayList<>(List.of(
-                new ServerLines(loop.kind(), line.file(), systemd), tls, snapshots, aof, replication, transfers, shutdown));
+                new ServerLines(loop.kind(), line.file(), systemd),
+                tls,
+                snapshots,
+                aof,
+                replication,
+                transfers,
+                shutdown));
         membership.ifPresent(present -> {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
