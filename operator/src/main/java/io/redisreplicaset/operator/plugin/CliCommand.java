@@ -4,10 +4,14 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.LocalPortForward;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.TlsSecret;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,15 +44,31 @@ final class CliCommand implements Callable<Integer> {
             RedisReplicaSet set = named.read();
             String target = target(set);
             String password = password(named, set);
-            InetAddress loopback = InetAddress.getLoopbackAddress();
-            try (LocalPortForward way = named.pod(target).portForward(NodePorts.REDIS, loopback, 0)) {
-                int code = run(client(program, loopback.getHostAddress(), way.getLocalPort(), password, words));
-                Optional<Throwable> failure = way.getServerThrowables().stream().findFirst();
-                if (code != 0 && failure.isPresent()) {
-                    throw new PluginProblem("no port-forward to " + target + ": " + PluginProblem.words(failure.get()));
-                }
-                return code;
+            Optional<String> authorities = entry(named, Names.connectionSecret(set.getMetadata().getName()), TlsSecret.AUTHORITIES);
+            if (authorities.isEmpty()) {
+                return converse(named, target, password, words);
             }
+            Path file = Files.writeString(Files.createTempFile("rrs-ca", ".crt"), authorities.get());
+            try {
+                List<String> secured = new ArrayList<>(List.of("--tls", "--cacert", file.toString()));
+                secured.addAll(words);
+                return converse(named, target, password, secured);
+            } finally {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private int converse(NamedSet named, String target, String password, List<String> arguments)
+            throws PluginProblem, IOException, InterruptedException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (LocalPortForward way = named.pod(target).portForward(NodePorts.REDIS, loopback, 0)) {
+            int code = run(client(program, loopback.getHostAddress(), way.getLocalPort(), password, arguments));
+            Optional<Throwable> failure = way.getServerThrowables().stream().findFirst();
+            if (code != 0 && failure.isPresent()) {
+                throw new PluginProblem("no port-forward to " + target + ": " + PluginProblem.words(failure.get()));
+            }
+            return code;
         }
     }
 
@@ -63,15 +83,14 @@ final class CliCommand implements Callable<Integer> {
 
     private static String password(NamedSet named, RedisReplicaSet set) throws PluginProblem {
         AuthSpec.SecretRef reference = NodeSecret.reference(set);
-        Secret secret = named.client()
-                .secrets()
-                .inNamespace(named.namespace())
-                .withName(reference.name())
-                .get();
-        return Optional.ofNullable(secret)
-                .flatMap(present -> NodeSecret.password(present, reference.key()))
+        return entry(named, reference.name(), reference.key())
                 .orElseThrow(() -> new PluginProblem(
                         "there is no Secret " + reference.name() + " with the key " + reference.key()));
+    }
+
+    private static Optional<String> entry(NamedSet named, String secretName, String key) {
+        Secret secret = named.client().secrets().inNamespace(named.namespace()).withName(secretName).get();
+        return Optional.ofNullable(secret).flatMap(present -> NodeSecret.password(present, key));
     }
 
     /// The password is in the environment: a command line is seen by every user of the machine.

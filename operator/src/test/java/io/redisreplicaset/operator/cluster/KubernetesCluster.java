@@ -97,6 +97,13 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         return Script.run("kubectl", command.toArray(String[]::new)).orThrow().output();
     }
 
+    /// What `kubectl rrs` prints in this namespace.
+    public String plugin(String command, String... arguments) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(command, "--kubeconfig", running().cluster().kubeconfig().toString(), "--namespace", namespace()));
+        words.addAll(List.of(arguments));
+        return Script.run("operator/target/dist/bin/kubectl-rrs", words.toArray(String[]::new)).orThrow().output();
+    }
+
     /// Sends a signal to the main process of a pod; where the cluster lets nobody do that, the test is skipped.
     public void signal(String where, String pod, String signal) throws IOException, InterruptedException {
         Assumptions.assumeTrue(

@@ -42,6 +42,7 @@ final class TlsE2E {
         try (PacedWriter writer = application.writer()) {
             awaitAWrite(writer);
             assertRefusesPlain(set);
+            assertThat(CLUSTER.plugin("cli", "sealed", "ROLE")).startsWith("master");
             int reconnects = writer.reconnects();
 
             CLUSTER.kubectl("delete", "secret", "sealed-tls-ca");
