@@ -102,7 +102,8 @@ final class DataNode {
         log = LogWriter.open(settings, line.sentinel().isPresent());
         line.warnings().forEach(log::warning);
         SystemClock clock = new SystemClock();
-        loop = new OwnerLoop(TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
+        loop = new OwnerLoop(
+                TransportKind.choose(settings.get(Directives.TRANSPORT)), clock, new Encryption(settings, log));
         exit = new Exit(loop);
         systemd = Systemd.of(settings);
         PooledByteBufAllocator allocator = PooledByteBufAllocator.DEFAULT;
@@ -138,7 +139,13 @@ final class DataNode {
         List<EnginePart> parts =
                 new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
         List<InfoSource> info = new ArrayList<>(List.of(
-                new ServerLines(loop.kind(), line.file(), systemd), tls, snapshots, aof, replication, transfers, shutdown));
+                new ServerLines(loop.kind(), line.file(), systemd),
+                tls,
+                snapshots,
+                aof,
+                replication,
+                transfers,
+                shutdown));
         membership.ifPresent(present -> {
             config.belongsToSet();
             parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
