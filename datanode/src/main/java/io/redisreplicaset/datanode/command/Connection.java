@@ -78,6 +78,9 @@ public interface Connection {
     /// answered: so it can let a client go without a write whose outcome nobody knows.
     default void passedOn() {}
 
+    /// Its client has begun to wait for keys.
+    default void waitsForKeys() {}
+
     /// Closes once everything queued has been written.
     void closeAfterFlush();
 

@@ -55,6 +55,7 @@ final class BlockedClients {
         if (deadline(client) != Long.MAX_VALUE) {
             deadlines.add(client);
         }
+        client.connection().waitsForKeys();
     }
 
     void remove(Client client) {

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection;
+import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
@@ -296,10 +297,22 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         isPassedOn = true;
     }
 
+    /// One whose input has ended may be gone, and an element that it took would be lost.
+    @Override
+    public void waitsForKeys() {
+        if (client != null && readSwitch.hasEnded()) {
+            client.closeAfterReply();
+            markUnflushed();
+        }
+    }
+
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
             readSwitch.end();
+            if (client != null && client.parking() instanceof Parking.ForKeys) {
+                waitsForKeys();
+            }
             flush();
         }
     }
@@ -329,7 +342,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         }
         if (!isPassedOn) {
             close();
-        } else if (!waits(itsClient) && itsClient.heldBytes() == 0) {
+        } else if ((!waits(itsClient) || itsClient.parking() instanceof Parking.ForKeys)
+                && itsClient.heldBytes() == 0) {
             closeAfterFlush();
         }
     }

@@ -199,6 +199,29 @@ final class MasterPortIT {
     }
 
     @Test
+    void a_worker_that_is_gone_takes_no_element() throws IOException {
+        try (Doors doors = new Doors(folder, 2)) {
+            doors.set.elect(1, 0);
+            doors.set.awaitSynced(0);
+            // It waits when its input ends, or only behind another wait, or only behind a pause.
+            for (String before : List.of("PING", "WAIT 9 100", "CLIENT PAUSE 100 WRITE")) {
+                try (Socket worker = new Socket(InetAddress.getLoopbackAddress(), doors.ports.get(1));
+                        Wire master = doors.set.node(0).client()) {
+                    worker.setSoTimeout((int) PATIENCE.toMillis());
+                    worker.getOutputStream().write((before + "\r\nBLPOP q 0\r\n").getBytes(StandardCharsets.US_ASCII));
+                    worker.shutdownOutput();
+
+                    assertThat(worker.getInputStream().readAllBytes())
+                            .asString(StandardCharsets.US_ASCII)
+                            .matches("[+:]\\w+\r\n");
+                    assertThat(master.say("RPUSH", "q", "job")).isEqualTo("1");
+                    assertThat(master.say("LPOP", "q")).as(before).isEqualTo("job");
+                }
+            }
+        }
+    }
+
+    @Test
     void the_master_wants_the_clients_own_password() throws IOException {
         try (Doors doors = new Doors(folder, 1)) {
             doors.set.elect(1, 0);
