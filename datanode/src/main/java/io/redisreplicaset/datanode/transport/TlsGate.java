@@ -107,6 +107,18 @@ final class TlsGate extends ChannelDuplexHandler {
     }
 
     @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        intake.sessionWrites(message instanceof ByteBuf bytes ? bytes.readableBytes() : 0);
+        ChannelFuture _ = ctx.write(message, promise);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        intake.sessionFlushes();
+        ctx.flush();
+    }
+
+    @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         switch (event) {
             case SslHandshakeCompletionEvent done when done.isSuccess() -> open(ctx);

@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.tls.Authority;
 import io.redisreplicaset.datanode.tls.Authority.Pair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -135,6 +136,35 @@ final class TlsIT {
         stalled.forEach(Wire::close);
         assertThat(Integer.parseInt(node.server.info("maxclients"))).isBetween(1000, 1300);
         assertThat(node.say("CONFIG", "SET", "maxclients", "2000")).endsWith("connections with TLS, got 2000");
+    }
+
+    @Test
+    void closes_who_asks_for_new_keys_and_does_not_read_but_not_who_reads_late() throws IOException {
+        Secured node = start(Program.NODE);
+        SSLSocketFactory sockets = authority.sockets(pair);
+        try (SSLSocket flood = (SSLSocket) sockets.createSocket();
+                Wire late = new Wire(sockets.createSocket(), node.tlsPort);
+                Wire publisher = node.server.wire()) {
+            String message = "x".repeat(16_384);
+            late.say("SUBSCRIBE", "news");
+            for (int i = 0; i < 800; i++) {
+                assertThat(publisher.say("PUBLISH", "news", message)).isEqualTo("1");
+            }
+            flood.setReceiveBufferSize(1024);
+            flood.connect(new InetSocketAddress("127.0.0.1", node.tlsPort));
+
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 1_000_000; i++) {
+                            flood.startHandshake(); // behind the first, a KeyUpdate
+                        }
+                    })
+                    .isInstanceOf(IOException.class);
+
+            node.server.awaitLog("answers of TLS itself");
+            for (int i = 0; i < 800; i++) {
+                assertThat(late.readText()).contains(message);
+            }
+        }
     }
 
     @Test
