@@ -43,9 +43,21 @@ public final class Encryption {
 
     /// Makes a link that is not connected yet a TLS link, if the set or this directive asks for that.
     Channel ofLink(Channel link, Directive<Boolean> asks) {
-        if (settings.isOn(asks) || SetTls.of(settings).encryptsLinks()) {
+        if (isOnLinks(asks)) {
             handshakes().secureLink(link);
         }
         return link;
+    }
+
+    /// The same for the link of a client that is passed on to the master.
+    Channel ofPassage(Channel link) {
+        if (isOnLinks(Directives.TLS_REPLICATION)) {
+            handshakes().securePassage(link);
+        }
+        return link;
+    }
+
+    boolean isOnLinks(Directive<Boolean> asks) {
+        return settings.isOn(asks) || SetTls.of(settings).encryptsLinks();
     }
 }

@@ -37,12 +37,15 @@ final class Handshakes {
     private final Supplier<TlsContext> context;
     private final NodeLog log;
 
-    /// At most one task of each unfinished handshake waits in either.
+    /// At most one task of each unfinished handshake waits in each of these.
     private final ThreadPoolExecutor ofClients =
             threads("tls", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4));
 
     /// The node's own links do not queue behind clients.
     private final ThreadPoolExecutor ofLinks = threads("tls-link", 1);
+
+    /// Nor behind the links of clients that are passed on.
+    private final ThreadPoolExecutor ofPassages = threads("tls-passage", 1);
 
     private final HandshakeQueue queue = new HandshakeQueue(MOST_NEWCOMERS, MOST_SHAKING);
     private final RecordRoom room = new RecordRoom(HEAP_BYTES / 8);
@@ -66,6 +69,10 @@ final class Handshakes {
 
     void secureLink(Channel link) {
         secure(link, context.get().clientEngine(), ofLinks, true);
+    }
+
+    void securePassage(Channel link) {
+        secure(link, context.get().clientEngine(), ofPassages, true);
     }
 
     private void secure(Channel channel, SSLEngine engine, ThreadPoolExecutor threads, boolean readsByItself) {

@@ -86,7 +86,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         }
         ChannelFuture opening = new Bootstrap()
                 .group(owner.eventLoop())
-                .channelFactory(owner::newLink)
+                .channelFactory(() -> owner.encryption().ofPassage(owner.kind().client()))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
@@ -95,6 +95,12 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
                 .connect(target);
         channel = opening.channel();
         ChannelActions.onFailure(opening, () -> failed("no connection"));
+    }
+
+    /// How long the link has waited for this node's own part of the handshake.
+    long computingNanos() {
+        TlsIntake intake = channel == null ? null : channel.pipeline().get(TlsIntake.class);
+        return intake == null ? 0 : intake.computingNanos();
     }
 
     private void failed(String why) {

@@ -27,18 +27,13 @@ import java.util.function.Supplier;
 /// ```
 /// Nobody here is ever served from the data of a replica.
 public final class MasterPort implements EnginePart, InfoSource, ShutdownParties.Passages {
-    /// How long a client waits for a master: longer than an election takes, and than most clients wait for a reply.
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
-    /// So many clients are announced to a new master at once: more would overflow its queue of connections.
-    private static final int MAX_ASKING = 128;
 
     private final OwnerLoop owner;
     private final Settings settings;
     private final SetPassword password;
     private final Supplier<MasterRoute> directory;
+    private final PassageLine line;
 
     /// All that are not an ordinary client yet, and not gone.
     private final Set<Passage> all = new LinkedHashSet<>();
@@ -48,7 +43,6 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
 
     private MasterRoute lastRoute = new MasterRoute.Nowhere();
     private long nextLookNanos;
-    private int asking;
     private boolean nodeEnds;
 
     /// @param password by which a node shows that it is of the set
@@ -58,6 +52,7 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
         this.settings = settings;
         this.password = password;
         this.directory = directory;
+        this.line = new PassageLine(owner.nanos());
     }
 
     OwnerLoop owner() {
@@ -94,20 +89,19 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
         unsettled.remove(passage);
     }
 
+    /// The master has taken it, and the next in line need not wait for the clock.
     void settled(Passage passage) {
         unsettled.remove(passage);
+        nextLookNanos = owner.nanos();
+        line.moved(nextLookNanos);
     }
 
-    boolean isPatienceOver(long sinceNanos, long nowNanos) {
-        return nowNanos - sinceNanos >= PATIENCE_NANOS;
+    PassageLine line() {
+        return line;
     }
 
     boolean mayAsk() {
-        return asking < MAX_ASKING;
-    }
-
-    void asking(int change) {
-        asking += change;
+        return line.mayAsk(owner.encryption().isOnLinks(Directives.TLS_REPLICATION));
     }
 
     boolean nodeEnds() {

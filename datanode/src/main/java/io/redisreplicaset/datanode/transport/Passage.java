@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// What the client sends is read only while there is somewhere to send it to, and only as fast as it gets there.
 final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.Listener {
-    /// How long the master may take to say whether it takes the client.
+    /// How long the master may take to say whether it takes the client. This node's part of a handshake is extra.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// Set on a connection with TLS.
@@ -84,7 +84,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         switch (state) {
             case WAITING -> choose(route, nowNanos);
             case ASKING -> {
-                if (nowNanos - askedNanos >= ANSWER_NANOS) {
+                if (nowNanos - askedNanos - link().computingNanos() >= ANSWER_NANOS) {
                     refused("no answer");
                 }
             }
@@ -108,19 +108,18 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
     private void choose(MasterRoute route, long nowNanos) {
         switch (route) {
             case MasterRoute.Here() -> serveHere();
+            case MasterRoute.There _, MasterRoute.Nowhere _
+            when port.line().isPatienceOver(cameNanos, nowNanos) ->
+                refuse("MASTERDOWN This node knows no master of its set");
             case MasterRoute.There there when port.mayAsk() -> ask(there, nowNanos);
-            case MasterRoute.There _, MasterRoute.Nowhere _ -> {
-                if (port.isPatienceOver(cameNanos, nowNanos)) {
-                    refuse("MASTERDOWN This node knows no master of its set");
-                }
-            }
+            case MasterRoute.There _, MasterRoute.Nowhere _ -> {}
         }
     }
 
     private void ask(MasterRoute.There master, long nowNanos) {
         state = State.ASKING;
         askedNanos = nowNanos;
-        port.asking(1);
+        port.line().asking(1);
         SetTls.Arrival arrival = context().channel().attr(ARRIVAL).get();
         MasterLink opening = port.link(master, arrival == null ? SetTls.Arrival.PLAIN : arrival, this);
         link = opening;
@@ -166,7 +165,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
 
     private void leave() {
         if (state == State.ASKING) {
-            port.asking(-1);
+            port.line().asking(-1);
         }
         state = State.GONE;
         port.left(this);
@@ -176,7 +175,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
 
     @Override
     public void taken() {
-        port.asking(-1);
+        port.line().asking(-1);
         state = State.PASSING;
         clock = new PassageClock(port.owner().nanos());
         port.settled(this);
@@ -195,7 +194,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
     /// A node that has just been promoted, or deposed, may know better in a moment.
     @Override
     public void refused(String why) {
-        port.asking(-1);
+        port.line().asking(-1);
         state = State.WAITING;
         link().abandon();
         link = null;

@@ -20,6 +20,7 @@
 /// | `ReadSwitch` | whether a connection is read: as long as nobody has a reason against it |
 /// | `SharedReadBuffer` | one buffer for all that is read |
 /// | [MasterPort], `Passage` | the port that means "the master"; one client on it |
+/// | `PassageLine` | how many of them are announced to the master at once, and how long the others wait |
 /// | `MasterLink`, `PassageClock` | its connection to the master; when that one ends |
 /// | [UpstreamConnector], `UpstreamChannel` | opens links to upstreams; one of them |
 /// | [ReplicaFeed] | the way out to one replica |

@@ -121,6 +121,24 @@ final class SetTlsIT {
     }
 
     @Test
+    void more_clients_than_shake_hands_at_once_are_passed_on() throws IOException {
+        Node master = start("preferred");
+        Node replica = start("preferred");
+        join(master, replica);
+        List<Wire> crowd = new ArrayList<>();
+        try {
+            for (int i = 0; i < 24; i++) {
+                crowd.add(new Wire(replica.masterPort));
+            }
+            crowd.forEach(client -> client.send("PING"));
+
+            crowd.forEach(client -> assertThat(client.readText()).isEqualTo("PONG"));
+        } finally {
+            crowd.forEach(Wire::close);
+        }
+    }
+
+    @Test
     void nobody_gets_past_what_the_master_requires_by_way_of_a_replica() throws IOException {
         Node master = start("required");
         Node replica = start("preferred", "--tls-auth-clients", "no", "--io-threads", "2");
