@@ -44,7 +44,8 @@ final class CliCommand implements Callable<Integer> {
             RedisReplicaSet set = named.read();
             String target = target(set);
             String password = password(named, set);
-            Optional<String> authorities = entry(named, Names.connectionSecret(set.getMetadata().getName()), TlsSecret.AUTHORITIES);
+            Optional<String> authorities =
+                    entry(named, Names.connectionSecret(set.getMetadata().getName()), TlsSecret.AUTHORITIES);
             if (authorities.isEmpty()) {
                 return converse(named, target, password, words);
             }
@@ -89,7 +90,11 @@ final class CliCommand implements Callable<Integer> {
     }
 
     private static Optional<String> entry(NamedSet named, String secretName, String key) {
-        Secret secret = named.client().secrets().inNamespace(named.namespace()).withName(secretName).get();
+        Secret secret = named.client()
+                .secrets()
+                .inNamespace(named.namespace())
+                .withName(secretName)
+                .get();
         return Optional.ofNullable(secret).flatMap(present -> NodeSecret.password(present, key));
     }
 
