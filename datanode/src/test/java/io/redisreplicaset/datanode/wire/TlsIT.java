@@ -11,6 +11,7 @@ import io.redisreplicaset.datanode.tls.Authority;
 import io.redisreplicaset.datanode.tls.Authority.Pair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -151,7 +152,7 @@ final class TlsIT {
                 assertThat(publisher.say("PUBLISH", "news", message)).isEqualTo("1");
             }
             flood.setReceiveBufferSize(1024);
-            flood.connect(new InetSocketAddress("127.0.0.1", node.tlsPort));
+            flood.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.tlsPort));
 
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 1_000_000; i++) {
