@@ -68,8 +68,11 @@ public record Rollover(
     }
 
     private Step replaceCertificate() {
+        // One that has ended is taken only as itself, and nodes show it until their kubelet has brought the new one.
+        Stream<X509Certificate> ended = given.isValid(now) ? Stream.empty() : Stream.of(given.leaf());
         Step give = new Step.Give(
-                wanted.trusting(given.authorities()),
+                wanted.trusting(
+                        Stream.concat(given.authorities().stream(), ended).toList()),
                 "The nodes are given a certificate that ends at " + wanted.notAfter());
         List<X509Certificate> anchor = wanted.anchor(now).stream().toList();
         boolean isOfTheSameAuthority = given.trusting(anchor).isValid(now);

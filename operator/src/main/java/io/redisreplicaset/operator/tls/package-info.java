@@ -2,8 +2,7 @@
 ///
 /// ```
 /// the user's Secrets ──► CertificateRules ──┐
-///                                           ├──► wanted ──► Rollover ──► <set>-tls-nodes ──► pods, the operator's
-/// links
+///                                           ├──► wanted ──► Rollover ──► <set>-tls-nodes ──► pods, operator
 /// <set>-tls-ca ────────► OwnAuthorities ────┘                  ▲
 ///                                               what the nodes say they have
 /// ```

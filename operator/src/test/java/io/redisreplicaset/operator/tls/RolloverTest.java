@@ -83,4 +83,17 @@ final class RolloverTest {
 
         assertGives(step, foreign.trusting(both));
     }
+
+    @Test
+    void an_ended_certificate_is_trusted_until_no_node_may_show_it() {
+        Instant late = old.notAfter().plusSeconds(1);
+        Credentials renewed = new TestCertificates(late).issue();
+        Credentials trusting = old.trusting(renewed.authorities());
+        Credentials showing = renewed.trusting(List.of(renewed.authorities().getFirst(), old.leaf()));
+
+        assertGives(new Rollover(trusting, renewed, Map.of("cache-0", having(old)), late).next(), showing);
+        assertThat(new Rollover(showing, renewed, Map.of("cache-0", having(old)), late).next())
+                .isInstanceOf(Step.Wait.class);
+        assertGives(new Rollover(showing, renewed, Map.of("cache-0", having(showing)), late).next(), renewed);
+    }
 }
