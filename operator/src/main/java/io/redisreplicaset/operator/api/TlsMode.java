@@ -2,8 +2,8 @@ package io.redisreplicaset.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
-/// How far a node has come from plain to TLS. Nodes of two modes work together where the modes are neighbours here.
 
+/// How far a node has come from plain to TLS. Nodes of two modes work together where the modes are neighbours here.
 public enum TlsMode {
     /// Plain only.
     @JsonProperty("Plain")

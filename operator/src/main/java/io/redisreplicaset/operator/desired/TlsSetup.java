@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsSpec;
+import io.redisreplicaset.operator.api.TlsStatus;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +44,9 @@ public record TlsSetup(TlsMode mode, ClientAuth clientAuth) {
     ///
     /// @return by the names of the pods, so that the same pods always give the same answer
     public static List<TlsSetup> present(List<Pod> pods, RedisReplicaSetStatus status, boolean isCertified) {
-        if (pods.isEmpty() && !isCertified && status.rootEpoch() > 0 && status.tls() == null) {
+        TlsStatus tls = status.tls();
+        boolean ranPlain = status.rootEpoch() > 0 && (tls == null || tls.mode() == TlsMode.NO);
+        if (pods.isEmpty() && !isCertified && ranPlain) {
             return List.of(PLAIN);
         }
         return pods.stream()

@@ -14,6 +14,8 @@ import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.api.TlsMode;
 import io.redisreplicaset.operator.api.TlsSpec;
+import io.redisreplicaset.operator.api.TlsStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +83,10 @@ final class TlsSetupTest {
                 RedisReplicaSetStatus.empty().toBuilder().rootEpoch(1).build();
 
         assertThat(TlsSetup.present(List.of(), begun, false)).containsExactly(TlsSetup.PLAIN);
+        TlsStatus ofEarlierDays = new TlsStatus(NO, "fingerprint", Instant.EPOCH);
+        assertThat(TlsSetup.present(
+                        List.of(), begun.toBuilder().tls(ofEarlierDays).build(), false))
+                .containsExactly(TlsSetup.PLAIN);
         assertThat(TlsSetup.present(List.of(), begun, true)).isEmpty();
         assertThat(TlsSetup.present(List.of(), RedisReplicaSetStatus.empty(), false))
                 .isEmpty();
