@@ -19,6 +19,13 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master, and gets none without nodes or a person."
           runbook_url: RUNBOOK.md#rrssetblocked
+      - alert: RrsCertificateEnding
+        expr: rrs_operator_set_certificate_expiry_timestamp_seconds - time() < 7 * 24 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.namespace }}/{{ $labels.set }} ends within a week."
+          runbook_url: RUNBOOK.md#rrscertificateending
       - alert: RrsQuorumLost
         expr: |
           rrs_operator_set_quorum_met == 0

@@ -20,9 +20,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -75,7 +77,9 @@ final class MonitoringIT {
     private static String ofTheOperator() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         OperatorMetrics metrics = new OperatorMetrics(registry);
-        metrics.saw(new SetReference("shop", "cache", "uid"), new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, 0));
+        SetReference cache = new SetReference("shop", "cache", "uid");
+        metrics.saw(cache, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, 0));
+        metrics.certificateEnds(cache, Optional.of(Instant.EPOCH));
         metrics.probed(true, Duration.ofMillis(1));
         return registry.scrape();
     }
