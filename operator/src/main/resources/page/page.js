@@ -228,7 +228,7 @@ function draw({sets, set, controls, stages}) {
   byId('phase-reason').title = set.phaseReason;
   say(byId('facts'), `epoch ${set.epoch} · ${set.durability} · ${set.topology}`);
   byId('hint').hidden = !controls;
-  say(byId('load'), `redis-cli -p ${set.entrance.replace('port ', '')} -r -1 -i 0.01 incr counter`);
+  say(byId('load'), `while sleep 0.1; do redis-cli -p ${set.entrance.replace('port ', '')} incr counter; done`);
   drawTree(set, controls);
   byId('no-failover').hidden = set.failovers.length > 0;
   fill(byId('failovers'), set.failovers, all => all.map(failover));

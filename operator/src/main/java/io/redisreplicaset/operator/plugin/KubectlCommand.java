@@ -7,7 +7,7 @@ import picocli.CommandLine.ScopeType;
 /// `kubectl rrs`
 @Command(
         name = "kubectl rrs",
-        description = "Shows and steers RedisReplicaSets.",
+        description = "Shows and steers the RedisReplicaSets of a cluster. Options such as -n follow the command.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         sortOptions = false,

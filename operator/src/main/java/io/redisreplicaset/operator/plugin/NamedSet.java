@@ -18,7 +18,16 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
     }
 
     RedisReplicaSet read() throws PluginProblem {
-        RedisReplicaSet set = resource().get();
+        RedisReplicaSet set;
+        try {
+            set = resource().get();
+        } catch (KubernetesClientException failed) {
+            if (failed.getStatus() != null) {
+                throw failed;
+            }
+            throw new PluginProblem("no answer from the cluster at " + client.getMasterUrl() + " ("
+                    + PluginProblem.words(failed) + "): does `kubectl get pods` work?");
+        }
         if (set == null) {
             throw new PluginProblem("there is no RedisReplicaSet " + name + " in the namespace " + namespace);
         }
