@@ -117,12 +117,12 @@ groups:
         annotations:
           summary: The operator keeps failing at something that it wants to do.
           runbook_url: RUNBOOK.md#rrsreconcilefailing
-      # Not `detect`, which takes as long as a set's detection timeout says.
+      # Not `detect`, which takes as long as a set's detection timeout says. Not switchovers, which wait while writes go on.
       - alert: RrsFailoverSlow
         expr: |
-          sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_count{stage!="detect"}[15m]))
-          - sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_bucket{le="2.0"}[15m])) > 0.5
+          sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_count{kind="failover",stage!="detect"}[15m]))
+          - sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_bucket{kind="failover",le="2.0"}[15m])) > 0.5
         labels: {severity: warning}
         annotations:
-          summary: "The stage {{ $labels.stage }} of a change of master took more than two seconds."
+          summary: "The stage {{ $labels.stage }} of a failover took more than two seconds."
           runbook_url: RUNBOOK.md#rrsfailoverslow
