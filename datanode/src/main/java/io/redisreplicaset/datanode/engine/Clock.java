@@ -14,7 +14,7 @@ public interface Clock {
     long nanos();
 
     /// How long the owner's thread has been ready to run without getting a processor, in all; 0 where the system does
-    /// not tell. Costs a system call.
+    /// not tell. Costs three system calls.
     default long processorWaitNanos() {
         return 0;
     }

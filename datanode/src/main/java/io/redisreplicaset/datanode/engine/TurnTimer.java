@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.command.NodeStats;
 /// this figure, the machine is too busy, and not the node.
 final class TurnTimer {
     /// Short turns share one reading of the wait for a processor. The result may be too low by this much.
-    private static final long READING_LASTS_NANOS = 1_000_000;
+    private static final long READING_LASTS_NANOS = 2_000_000;
 
     private final Clock clock;
     private final NodeStats stats;

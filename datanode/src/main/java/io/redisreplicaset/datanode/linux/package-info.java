@@ -4,6 +4,7 @@
 /// |---|---|
 /// | [CFunction] | a function of the C library |
 /// | [ProcSelf] | what the kernel tells of this process |
+/// | [ThreadUsage] | how long a thread ran, and waited |
 /// | [UnixDatagram] | one message to a local socket |
 @NullMarked
 package io.redisreplicaset.datanode.linux;

@@ -1,10 +1,8 @@
 package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.engine.Clock;
-import java.io.FileNotFoundException;
+import io.redisreplicaset.datanode.linux.ThreadUsage;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -13,15 +11,17 @@ import org.jspecify.annotations.Nullable;
 final class SystemClock implements Clock {
     private final long startNanos = System.nanoTime();
 
-    /// Linux's line about the thread that made this clock: time on a processor, time waiting for one, number of slices.
-    private final @Nullable RandomAccessFile schedulerStats = open("/proc/thread-self/schedstat");
+    /// Of the thread that made this clock.
+    private final @Nullable ThreadUsage usage = usageOfThisThread();
 
-    private final byte[] line = new byte[64];
+    private ThreadUsage.Reading last = new ThreadUsage.Reading(0, 0, -1);
+    private long lastNanos;
+    private long waitedNanos;
 
-    private static @Nullable RandomAccessFile open(String path) {
+    private static @Nullable ThreadUsage usageOfThisThread() {
         try {
-            return new RandomAccessFile(path, "r");
-        } catch (FileNotFoundException notLinux) {
+            return new ThreadUsage();
+        } catch (IOException notLinux) {
             return null;
         }
     }
@@ -43,16 +43,26 @@ final class SystemClock implements Clock {
 
     @Override
     public long processorWaitNanos() {
-        if (schedulerStats == null) {
+        if (usage == null) {
             return 0;
         }
         try {
-            schedulerStats.seek(0);
-            int length = Math.max(0, schedulerStats.read(line));
-            String[] fields = new String(line, 0, length, StandardCharsets.US_ASCII).split(" ", -1);
-            return fields.length > 1 ? Long.parseLong(fields[1]) : 0;
+            ThreadUsage.Reading reading = usage.read();
+            long now = nanos();
+            waitedNanos += waitBetween(last, reading, now - lastNanos);
+            last = reading;
+            lastNanos = now;
         } catch (IOException | NumberFormatException unreadable) {
-            return 0;
+            // Turns seem longer by their wait.
         }
+        return waitedNanos;
+    }
+
+    /// A thread that never slept wanted a processor all the time, so it waited whenever it did not run. Only that
+    /// shows the wait for the host of a virtual machine, which the kernel counts for no thread.
+    static long waitBetween(ThreadUsage.Reading first, ThreadUsage.Reading second, long passedNanos) {
+        return second.sleeps() == first.sleeps()
+                ? Math.max(0, passedNanos - (second.runNanos() - first.runNanos()))
+                : second.queuedNanos() - first.queuedNanos();
     }
 }
