@@ -31,6 +31,7 @@
 /// | `AbortReport` | SIGABRT: where the threads were |
 /// | `SystemClock`, `SystemMemory` | the machine's clocks; what memory there is for this process |
 /// | `Daemon`, `Systemd` | `daemonize`; `supervised` |
+/// | `HeapGarbage` | when the garbage of large values is collected |
 /// | `OomScore` | `oom-score-adj` |
 ///
 /// | who looks at it | duty |

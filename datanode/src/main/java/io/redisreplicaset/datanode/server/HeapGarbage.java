@@ -1,0 +1,77 @@
+package io.redisreplicaset.datanode.server;
+
+import io.redisreplicaset.datanode.engine.EnginePart;
+import java.util.function.LongSupplier;
+
+/// Has the garbage collected that large requests and replies leave in the old part of the heap. Left alone, the JVM
+/// would first let the heap grow to `-Xmx`, a quarter of the machine by default, and never give a page of it back.
+///
+/// A collection stops everybody for some 20 ms, so there is one only for much garbage, or when the large values have
+/// ceased to come.
+final class HeapGarbage implements EnginePart {
+    /// A heap of this size is left alone.
+    private static final long SMALL_BYTES = 64L << 20;
+
+    /// Garbage that is collected at once, unless what lives is even more.
+    private static final long MUCH_BYTES = 256L << 20;
+
+    /// More than the young part holds, in which small requests come and go.
+    private static final long GROWTH_BYTES = 16L << 20;
+
+    private static final long CALM_NANOS = 10_000_000_000L;
+
+    /// The JVM gives memory back in steps: the fourth collection in a row is the first that gives all.
+    private static final int SHRINKING_STEPS = 4;
+
+    /// The JVM keeps a heap of up to so many times what lives.
+    private static final int FREE_FACTOR = 4;
+
+    private final LongSupplier used;
+    private final LongSupplier taken;
+    private final Runnable collector;
+    private long liveBytes;
+    private long calmBytes;
+    private long calmSinceNanos;
+    private int calmCollections;
+
+    HeapGarbage(Runtime runtime) {
+        this(() -> runtime.totalMemory() - runtime.freeMemory(), runtime::totalMemory, runtime::gc);
+    }
+
+    /// @param used bytes of objects, garbage included
+    /// @param taken bytes that the heap has from the system
+    HeapGarbage(LongSupplier used, LongSupplier taken, Runnable collector) {
+        this.used = used;
+        this.taken = taken;
+        this.collector = collector;
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        long usedBytes = used.getAsLong();
+        if (Math.abs(usedBytes - calmBytes) > GROWTH_BYTES) {
+            calmBytes = usedBytes;
+            calmSinceNanos = nowNanos;
+            calmCollections = 0;
+        }
+        if (usedBytes - liveBytes > Math.max(MUCH_BYTES, liveBytes)) {
+            collect(nowNanos);
+        } else if (nowNanos - calmSinceNanos >= CALM_NANOS && calmCollections < SHRINKING_STEPS && mayShrink()) {
+            calmCollections++;
+            collect(nowNanos);
+        }
+    }
+
+    /// What lived at the last collection may be garbage by now, which only another one shows. But where that much
+    /// lives on, as with many clients, to collect it again and again is of no use.
+    private boolean mayShrink() {
+        return taken.getAsLong() > Math.max(SMALL_BYTES, calmCollections == 0 ? 0 : liveBytes * FREE_FACTOR);
+    }
+
+    private void collect(long nowNanos) {
+        collector.run();
+        liveBytes = used.getAsLong();
+        calmBytes = liveBytes;
+        calmSinceNanos = nowNanos;
+    }
+}
