@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Commands on their way into the history. They lie in pieces, and take no more heap than they have bytes: one array
 /// that doubles would take three times as much for a moment.
@@ -15,6 +16,7 @@ final class GatheredCommands {
     private final List<byte[]> pieces = new ArrayList<>();
     private final RespWriter last = new RespWriter();
     private long bytesOfPieces;
+    private @Nullable Request lent;
 
     long bytes() {
         return bytesOfPieces + last.length();
@@ -45,6 +47,17 @@ final class GatheredCommands {
             last.bulkHeader(request.length(i));
             copy(request.buffer(), request.offset(i), request.length(i));
             last.raw(LINE_END);
+        }
+    }
+
+    /// Adds a request without a copy of it, where it is large and nothing is added behind it.
+    ///
+    /// @param request stays as it is until [#appendTo], which is all that may follow
+    void lend(Request request) {
+        if (request.rawLength() < PIECE_BYTES) {
+            add(request);
+        } else {
+            lent = request;
         }
     }
 
@@ -95,9 +108,13 @@ final class GatheredCommands {
             stream.append(pieces.get(i), 0, pieces.get(i).length);
         }
         stream.append(last.buffer(), 0, last.length());
+        if (lent != null) {
+            stream.append(lent.buffer(), lent.rawOffset(), lent.rawLength());
+        }
     }
 
     void clear() {
+        lent = null;
         pieces.clear();
         bytesOfPieces = 0;
         last.clear();

@@ -106,7 +106,12 @@ public final class Propagation {
         if (instead.isEmpty() && in.changes().areToldByRequest()) {
             if (toHistory) {
                 select(database);
-                gathered.add(in.request());
+                if (in.isInTransaction()) {
+                    gathered.add(in.request());
+                } else {
+                    // The last change of its request: the commit follows.
+                    gathered.lend(in.request());
+                }
             }
             if (toJournal) {
                 journal.next(database, isOwn).add(in.request());

@@ -10,6 +10,9 @@ final class PendingInput {
     /// A request that tells of so much gets a buffer for all of it at once; that of a larger one grows as it arrives.
     private static final int BELIEVED_BYTES = 4 * 1024 * 1024;
 
+    /// Each step leaves an array behind, and copies it.
+    private static final long GROWTH_FACTOR = 8;
+
     /// The heap that an argument takes beside its bytes, until its command is over. An empty one has six bytes.
     private static final int ARGUMENT_BYTES = 48;
 
@@ -93,8 +96,8 @@ final class PendingInput {
         pendingLength = needed;
     }
 
-    /// Twice as much as there was, but not more than the request that is being read is known to need. Where there is
-    /// little room left, it is what has arrived.
+    /// Several times as much as there was, but not more than the request that is being read is known to need. Where
+    /// there is little room left, it is what has arrived.
     private int sizeFor(int needed) {
         long missing = parser.bytesMissing(needed);
         long known = missing > 1 ? needed + missing : needed;
@@ -102,7 +105,7 @@ final class PendingInput {
             // A request of many arguments does not tell its length, and would be copied whole with every read.
             known = Math.max(known, parser.parsedBytes() * 5L / 4);
         }
-        long size = Math.max(needed, Math.min(known, Math.max(pending.length * 2L, BELIEVED_BYTES)));
+        long size = Math.max(needed, Math.min(known, Math.max(pending.length * GROWTH_FACTOR, BELIEVED_BYTES)));
         boolean hasRoom = room.has(size);
         return hasRoom ? (int) Math.min(size, Integer.MAX_VALUE - 8L) : needed;
     }

@@ -6,6 +6,10 @@ import io.redisreplicaset.datanode.command.Transcript.Section;
 import io.redisreplicaset.datanode.command.Transcript.Turn;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,5 +153,30 @@ final class PropagationTest {
         client.send("PUBLISH c m");
         assertThat(client.client().lastWriteOffset())
                 .isEqualTo(node.core.stream().offset());
+    }
+
+    @Test
+    void a_large_request_is_told_once_and_behind_what_it_met() {
+        client.send("SET old x PX 1");
+        node.history();
+        node.clock.advanceMillis(2);
+        String large = "SET old " + "v".repeat(100_000);
+
+        asItArrives(large);
+        asItArrives("SET next x");
+
+        assertThat(node.history()).containsExactly("MULTI", "DEL old", large, "EXEC", "SET next x");
+    }
+
+    /// With its bytes on the wire, which are gone when it has run.
+    private void asItArrives(String line) {
+        RespWriter wire = new RespWriter();
+        wire.request(Request.of(line.split(" ", -1)));
+        RequestParser parser = new RequestParser();
+        assertThat(parser.parse(wire.buffer(), 0, wire.length())).isTrue();
+        node.engine.beginBurst(client.client());
+        assertThat(node.engine.run(client.client(), parser.request())).isTrue();
+        Arrays.fill(wire.buffer(), (byte) 0);
+        node.engine.endBurst(client.client());
     }
 }
