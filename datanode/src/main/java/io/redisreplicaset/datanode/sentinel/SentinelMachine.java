@@ -23,6 +23,9 @@ public final class SentinelMachine implements SentinelAnswers {
     private final Requests requests;
     private long roundAt = Self.NEVER;
 
+    /// The end of the last turn, or of the last pause. No link is read while one turn answers request after request.
+    private long attentiveAt = Self.NEVER;
+
     /// @param lines those of the configuration that begin with `sentinel`
     /// @throws ConfigException names the line, and what is wrong with it
     public SentinelMachine(
@@ -47,9 +50,10 @@ public final class SentinelMachine implements SentinelAnswers {
     ///
     /// @param nowMillis of a monotonic clock that also runs while the process is stopped
     public SentinelMachine at(long nowMillis) {
-        boolean hasStoodStill = roundAt != Self.NEVER && nowMillis - self.now > self.millis(Period.TILT_TRIGGER);
+        boolean hasStoodStill = attentiveAt != Self.NEVER && nowMillis - attentiveAt > self.millis(Period.TILT_TRIGGER);
         self.now = nowMillis;
         if (hasStoodStill) {
+            attentiveAt = nowMillis;
             self.tiltedAt = nowMillis;
             self.warn("+tilt", "#tilt mode entered");
         } else if (self.isTilted() && self.since(self.tiltedAt) >= self.millis(Period.TILT_PERIOD)) {
@@ -61,6 +65,7 @@ public final class SentinelMachine implements SentinelAnswers {
 
     /// Decides what follows from all that was told since the last call.
     public List<SentinelEffect> advance() {
+        attentiveAt = self.now;
         if (self.since(roundAt) >= ROUND_MILLIS) {
             roundAt = self.now;
             self.groups.values().forEach(Group::step);

@@ -98,11 +98,23 @@ final class Tuning {
         if (!option.takes(value, self.disk)) {
             throw new Refusal("ERR Invalid value '" + value + "' to SENTINEL CONFIG SET '" + name + "'");
         }
+        if (option == Option.RESOLVE_HOSTNAMES && value.equalsIgnoreCase("no")) {
+            self.groups.values().forEach(this::requireIpAddress);
+        }
         self.options.set(option, value);
         if (option.kind == Option.Kind.LOGIN) {
             self.pulsesOfPeers.values().forEach(pulse -> pulse.link.close());
         }
         return self.saveAndConfirm();
+    }
+
+    /// The next start would refuse a file that has a master's name where names are off.
+    private void requireIpAddress(Group group) {
+        Address address = self.names.resolved(group.servingMaster().address);
+        if (!address.isNumeric()) {
+            throw new Refusal("ERR resolve-hostnames can't be turned off while no IP address is known for '"
+                    + address.host() + "', the master of " + group.name);
+        }
     }
 
     RespValue debug(List<String> words) {

@@ -226,4 +226,27 @@ final class SentinelMachineTest {
                 .startsWith("[[argv, [/bin/tell, +set, ")
                 .contains("running", "scheduled");
     }
+
+    @Test
+    void a_turn_that_requests_make_long_is_a_pause_and_no_silence_of_the_master() {
+        for (int request = 1; request <= 30; request++) {
+            sentinel.machine.at(world.now + 100L * request).answer(Subcommand.FLUSHCONFIG, List.of());
+        }
+
+        assertThat(sentinel.machine.info()).containsEntry("sentinel_tilt", "1");
+    }
+
+    @Test
+    void names_stay_on_while_a_master_is_known_by_its_name_alone() {
+        SimSentinel named = new SimSentinel(
+                world, 26390, List.of("sentinel resolve-hostnames yes", "sentinel monitor m unknown 6380 1"));
+        world.run(1000);
+
+        assertThat(named.ask("config set resolve-hostnames no"))
+                .startsWith("ERR")
+                .contains("unknown");
+
+        named.restart();
+        assertThat(named.ask("config get resolve-hostnames")).contains("yes");
+    }
 }
