@@ -63,13 +63,17 @@ public final class SetFace implements SentinelAnswers {
                 .reduce(Math.max(newestEpoch, status.promisedEpoch()), Math::max);
         master = members.stream()
                 .filter(each -> each.is(Role.MASTER) && each.epoch() == newestEpoch)
-                // A node that hears neither the master nor a majority would not hear of a successor.
-                .filter(each -> each.isHeard() || heardVoters() >= majority())
+                .filter(each -> each.equals(self) || wouldHearOfSuccessor(each))
                 .findFirst();
         List<SentinelEffect.Announce> events = new ArrayList<>();
         master.ifPresent(present -> noteMaster(present, events));
         lastMaster.ifPresent(last -> noteHealth(last, events));
         return events;
+    }
+
+    /// To hear the master is not enough: the two may be cut off together. A new replica has only that to go by.
+    private boolean wouldHearOfSuccessor(Member present) {
+        return voters.isEmpty() ? present.isHeard() : heardVoters() >= majority();
     }
 
     private Member member(PeerStatus peer) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class SetFaceTest {
     private final SetFace face = new SetFace(new SetFace.Facts("kv", 20_000, 2000));
+    private List<String> voters = List.of("a", "b", "c");
 
     private static PeerStatus peer(String host, String role, long epoch, boolean connected) {
         return new PeerStatus(new PeerAddress(host, host, 6379), host, connected, 0, epoch, role, epoch);
@@ -28,7 +29,7 @@ final class SetFaceTest {
                 epoch,
                 epoch,
                 1,
-                List.of("a", "b", "c"),
+                voters,
                 2,
                 0,
                 0,
@@ -105,6 +106,27 @@ final class SetFaceTest {
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
 
         see(Role.REPLICA, 1, 1, false, peer("b", "master", 1, true), peer("c", "replica", 1, false));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
+    }
+
+    @Test
+    void a_replica_that_is_cut_off_together_with_its_master_does_not_name_it() {
+        voters = List.of("a", "b", "c", "d", "e");
+        PeerStatus master = peer("b", "master", 1, true);
+        see(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, true));
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
+
+        see(Role.REPLICA, 1, 1, false, master, peer("c", "replica", 1, false));
+
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEmpty();
+    }
+
+    @Test
+    void a_new_replica_that_knows_no_voters_yet_names_the_master_that_it_hears() {
+        voters = List.of();
+
+        see(Role.REPLICA, 0, 0, false, peer("b", "master", 1, true));
+
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
     }
 }
