@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.acl.Users;
+import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.resp.Request;
@@ -19,6 +20,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Who may do what on this node: its users, the checks before a command runs, and the log of what they refused.
@@ -255,7 +257,14 @@ public final class AccessControl {
         boolean isDefaultPlain = users.isDefaultPlain(settings.get(Directives.REQUIRE_PASS));
         return users.all().stream()
                 .filter(user -> !isDefaultPlain || user != users.ofNewcomers())
-                .map(user -> RuleText.shown(user.line()))
+                .map(AccessControl::lineForConfig)
                 .toList();
+    }
+
+    /// Names and patterns may hold quotes, which mean something in `redis.conf`.
+    private static String lineForConfig(User user) {
+        return Stream.of(RuleText.shown(user.line()).split(" ", -1))
+                .map(word -> word.contains("\"") || word.contains("'") ? ConfigText.quoted(word) : word)
+                .collect(Collectors.joining(" "));
     }
 }

@@ -61,13 +61,11 @@ public final class ConfigRewriter {
     /// The same with other users.
     ///
     /// @param users a line for each; those of before go
-    /// @throws ConfigException a line can't be read
-    public static List<String> withUsers(List<String> lines, List<String> users) throws ConfigException {
+    public static List<String> withUsers(List<String> lines, List<String> users) {
         List<String> result = new ArrayList<>();
         Iterator<String> left = users.iterator();
         for (String text : lines) {
-            List<ConfigText.Line> parsed = ConfigText.parse("file", List.of(text));
-            if (parsed.isEmpty() || !parsed.getFirst().isUser()) {
+            if (ConfigText.setting(text).filter(ConfigText.Line::isUser).isEmpty()) {
                 result.add(text);
             } else if (left.hasNext()) {
                 result.add(left.next());

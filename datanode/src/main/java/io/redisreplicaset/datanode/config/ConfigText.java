@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.config;
 import io.redisreplicaset.datanode.text.QuotedWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The text of a `redis.conf`: lines of words, blank lines and `#` comments.
@@ -64,6 +65,15 @@ public final class ConfigText {
         return settings;
     }
 
+    /// The setting on one line; empty for a blank line, a comment, and one with a quote that is not closed.
+    public static Optional<Line> setting(String text) {
+        try {
+            return parse("file", List.of(text)).stream().findFirst();
+        } catch (ConfigException _) {
+            return Optional.empty();
+        }
+    }
+
     private static List<String> words(String source, int number, String text) throws ConfigException {
         try {
             return QuotedWords.split(text);
@@ -92,6 +102,7 @@ public final class ConfigText {
                 case '"', '\\' -> text.append('\\').append(c);
                 case '\n' -> text.append("\\n");
                 case '\r' -> text.append("\\r");
+                case '\0' -> text.append("\\x00");
                 case '\t' -> text.append("\\t");
                 default -> text.append(c);
             }

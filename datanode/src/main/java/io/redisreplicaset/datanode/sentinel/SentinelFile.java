@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -165,11 +166,11 @@ public final class SentinelFile {
     }
 
     /// The text of a file with other `sentinel` lines. Each takes the place of the one that said the same thing before,
-    /// so comments stay with what they are about; new ones come last.
+    /// so comments stay with what they are about; new ones come last. A line that can't be read stays for the next
+    /// start to complain of.
     ///
     /// @param wanted as [SentinelDisk#save] gets them
-    /// @throws ConfigException the old text can't be read
-    public static List<String> rewrite(List<String> old, List<List<String>> wanted) throws ConfigException {
+    public static List<String> rewrite(List<String> old, List<List<String>> wanted) {
         Map<String, Deque<String>> bySubject = new LinkedHashMap<>();
         for (List<String> words : wanted) {
             bySubject
@@ -178,12 +179,12 @@ public final class SentinelFile {
         }
         List<String> lines = new ArrayList<>();
         for (String text : old) {
-            List<ConfigText.Line> parsed = ConfigText.parse("file", List.of(text));
-            if (parsed.isEmpty() || !parsed.getFirst().isOfSentinel()) {
+            Optional<ConfigText.Line> parsed = ConfigText.setting(text).filter(ConfigText.Line::isOfSentinel);
+            if (parsed.isEmpty()) {
                 lines.add(text);
                 continue;
             }
-            Deque<String> successors = bySubject.get(subject(parsed.getFirst().arguments()));
+            Deque<String> successors = bySubject.get(subject(parsed.get().arguments()));
             if (successors != null && !successors.isEmpty()) {
                 lines.add(successors.removeFirst());
             }

@@ -39,7 +39,7 @@ record CommandLine(
     private static final String SENTINEL = "--sentinel";
     private static final long SENTINEL_PORT = 26_379;
 
-    static final String USAGE = """
+    private static final String USAGE = """
             Usage: rrs-node [redis.conf | -] [--directive value ...]
                    rrs-node --sentinel sentinel.conf [--directive value ...]
                    rrs-node -v | --version
@@ -52,6 +52,24 @@ record CommandLine(
 
             The directives are those of redis.conf; CONFIG GET * lists the ones that this server knows.
             Members of a set, and their directives replicaset-*: config/docs/node-protocol.md.""";
+
+    private static final String SENTINEL_USAGE = """
+            Usage: rrs-sentinel sentinel.conf [--directive value ...]
+                   rrs-sentinel -v | --version
+                   rrs-sentinel -h | --help
+
+            Watches masters, and promotes a replica when enough Sentinels agree that one is down.
+
+            The shortest sentinel.conf names a master, and how many Sentinels must agree:
+                   sentinel monitor mymaster 127.0.0.1 6379 2
+
+            The Sentinel writes what it learns into that file, and must be allowed to replace it.
+            It listens on port 26379, where SENTINEL HELP lists its commands.
+            The directives are those of redis-sentinel 7.0: config/docs/sentinel.md.""";
+
+    static String usage(List<String> words) {
+        return words.contains(SENTINEL) ? SENTINEL_USAGE : USAGE;
+    }
 
     /// @throws ConfigException names the line or argument, what was wanted and what was found
     static CommandLine parse(List<String> words) throws ConfigException {

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.persistence.disk.FolderNames;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,10 +15,14 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The `redis.conf` that the node was started with; replaced whole, or not at all.
 record ConfigOnDisk(Path file, AwaitedFileWork disk) implements ConfigChanges.ConfigFile {
+    /// Between the file's name and a pid, in the name of its successor.
+    private static final String UNFINISHED = ".new-";
+
     ConfigOnDisk(Path file) {
         this(file, new AwaitedFileWork());
     }
@@ -33,13 +38,25 @@ record ConfigOnDisk(Path file, AwaitedFileWork disk) implements ConfigChanges.Co
         disk.run(() -> replace(file, text.getBytes(StandardCharsets.UTF_8)));
     }
 
+    /// Removes the successors that killed processes have left: they hold passwords. For the file's only writer.
+    void removeUnfinished() throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote(file.getFileName() + UNFINISHED) + "\\d+");
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(
+                file.toAbsolutePath().resolveSibling("."),
+                each -> name.matcher(String.valueOf(each.getFileName())).matches())) {
+            for (Path each : left) {
+                Files.deleteIfExists(each);
+            }
+        }
+    }
+
     /// Puts other bytes into a file, all or none.
     ///
     /// @return the file
     /// @throws IOException names the file, and why the disk refused
     static Path replace(Path file, byte[] text) throws IOException {
         Path temporary = file.resolveSibling(
-                file.getFileName() + ".new-" + ProcessHandle.current().pid());
+                file.getFileName() + UNFINISHED + ProcessHandle.current().pid());
         try {
             Files.deleteIfExists(temporary);
             if (Files.isRegularFile(file)) {

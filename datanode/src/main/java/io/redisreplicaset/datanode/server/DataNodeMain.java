@@ -30,7 +30,7 @@ public final class DataNodeMain {
     public static void main(String[] arguments) {
         List<String> words = List.of(arguments);
         if (words.contains("-h") || words.contains("--help")) {
-            System.out.println(CommandLine.USAGE);
+            System.out.println(CommandLine.usage(words));
             return;
         }
         if (words.contains("-v") || words.contains("--version")) {

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.server;
 
-import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigRewriter;
+import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.sentinel.SentinelDisk;
@@ -12,6 +12,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// The `sentinel.conf` on disk.
 final class SentinelConf implements SentinelDisk {
@@ -39,7 +40,7 @@ final class SentinelConf implements SentinelDisk {
                 core.log().warning("The config file is saved again");
             }
             isFailing = false;
-        } catch (IOException | ConfigException failed) {
+        } catch (IOException failed) {
             if (!isFailing) {
                 core.log()
                         .warning("Can't save the config file, and gives no vote until it can: "
@@ -50,10 +51,14 @@ final class SentinelConf implements SentinelDisk {
         return !isFailing;
     }
 
-    /// A file that somebody has removed comes back whole.
+    /// A file that somebody has removed or emptied comes back whole. With its `sentinel` lines alone, the next start
+    /// would listen everywhere, and want no password.
     private List<String> read() throws IOException {
         try {
-            return file.read();
+            List<String> lines = file.read();
+            return lines.stream().map(ConfigText::setting).allMatch(Optional::isEmpty) && !lastWritten.isEmpty()
+                    ? lastWritten
+                    : lines;
         } catch (NoSuchFileException removed) {
             return lastWritten;
         }

@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.failure.PlainReason;
 import io.redisreplicaset.datanode.sentinel.Address;
 import io.redisreplicaset.datanode.sentinel.SentinelEffect;
 import io.redisreplicaset.datanode.sentinel.SentinelMachine;
@@ -27,6 +28,7 @@ final class SentinelService implements EnginePart {
 
     private final EngineCore core;
     private final Exit exit;
+    private final ConfigOnDisk file;
     private final SentinelMachine machine;
     private final SentinelLinks links;
     private final ScriptProcesses scripts;
@@ -37,11 +39,12 @@ final class SentinelService implements EnginePart {
         this.core = core;
         this.exit = exit;
         Settings settings = core.settings();
+        file = new ConfigOnDisk(line.file().orElseThrow());
         machine = new SentinelMachine(
                 new SentinelMachine.Identity(
                         core.newId(), settings.portForPeers(), settings.get(Directives.REQUIRE_PASS)),
                 line.sentinel().orElseThrow(),
-                new SentinelConf(core, new ConfigOnDisk(line.file().orElseThrow()), folder),
+                new SentinelConf(core, file, folder),
                 core.random(),
                 core.clock().nanos() / NANOS_A_MILLI);
         links = new SentinelLinks(loop, settings, this::machine);
@@ -63,6 +66,11 @@ final class SentinelService implements EnginePart {
         if (!machine.save()) {
             throw new IOException(
                     "a Sentinel keeps its state in its config file, and can't replace this one: see the log");
+        }
+        try {
+            file.removeUnfinished();
+        } catch (IOException refused) {
+            core.log().warning("Can't remove unfinished copies of the config file: " + PlainReason.of(refused));
         }
         core.log().warning("Sentinel ID is " + machine.id());
         core.log().notice("Ready to accept connections");

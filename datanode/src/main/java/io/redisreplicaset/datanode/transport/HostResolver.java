@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.failure.PlainReason;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.security.Security;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -12,6 +13,13 @@ import java.util.function.Consumer;
 /// a name server may take seconds to answer.
 final class HostResolver {
     private HostResolver() {}
+
+    /// The JVM would keep an address for 30 seconds, and the lack of one for 10: a server that comes back elsewhere
+    /// would be taken for dead meanwhile. To be called before the process looks up its first name.
+    static void keepAnswersForOneSecond() {
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+    }
 
     /// @param owner where the callbacks run
     /// @param failed gets a sentence

@@ -4,6 +4,8 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -47,6 +49,7 @@ public final class SentinelLinks {
         this.owner = owner;
         this.settings = settings;
         this.machine = machine;
+        HostResolver.keepAnswersForOneSecond();
     }
 
     public void resolve(String host) {
@@ -83,6 +86,9 @@ public final class SentinelLinks {
         private final long connection;
         private @Nullable ChannelHandlerContext context;
 
+        /// Ends with the session also while it connects: hellos can have any number of those begun and given up.
+        private @Nullable Channel channel;
+
         Session(long connection) {
             this.connection = connection;
         }
@@ -101,9 +107,10 @@ public final class SentinelLinks {
             if (source != null) {
                 bootstrap.localAddress(source, 0);
             }
-            // Where the process has no descriptor left there is no channel, and another thread tells of the failure.
-            ChannelActions.onFailure(
-                    bootstrap.connect(target), () -> owner.tasks().execute(this::end));
+            ChannelFuture connecting = bootstrap.connect(target);
+            channel = connecting.channel();
+            // Where the process has no descriptor left there is no socket, and another thread tells of the failure.
+            ChannelActions.onFailure(connecting, () -> owner.tasks().execute(this::end));
         }
 
         void send(List<String> words) {
@@ -125,8 +132,8 @@ public final class SentinelLinks {
             if (sessions.remove(connection) != null) {
                 machine.get().disconnected(connection);
             }
-            if (context != null) {
-                ChannelActions.close(context);
+            if (channel != null && channel.isRegistered()) {
+                ChannelActions.close(channel);
             }
         }
 

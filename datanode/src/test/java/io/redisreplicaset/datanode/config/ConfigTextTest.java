@@ -63,6 +63,7 @@ final class ConfigTextTest {
         assertThat(ConfigText.quoted("/var/lib")).isEqualTo("/var/lib");
         assertThat(ConfigText.quoted("")).isEqualTo("\"\"");
         assertThat(ConfigText.quoted("a b")).isEqualTo("\"a b\"");
+        assertThat(ConfigText.quoted("a\0b")).isEqualTo("\"a\\x00b\"");
         assertThat(ConfigText.quoted("#a")).isEqualTo("\"#a\"");
         assertThat(ConfigText.quoted("a\"b\\c'd")).isEqualTo("\"a\\\"b\\\\c'd\"");
         assertThat(ConfigText.quoted("a\r\n\tb")).isEqualTo("\"a\\r\\n\\tb\"");

@@ -133,12 +133,8 @@ final class SimSentinel extends World.Party implements SentinelDisk {
 
     @Override
     public boolean save(List<List<String>> lines) {
-        try {
-            file = diskIsFull ? file : SentinelFile.rewrite(file, lines);
-            return !diskIsFull;
-        } catch (ConfigException unreadable) {
-            throw new AssertionError(unreadable);
-        }
+        file = diskIsFull ? file : SentinelFile.rewrite(file, lines);
+        return !diskIsFull;
     }
 
     @Override
