@@ -29,7 +29,8 @@ final class RecipesIT {
         assertThat(demo.waitFor()).as(shown).isZero();
         assertThat(shown)
                 .containsSubsequence("+sdown master", "+odown", "+elected-leader", "+promoted-slave", "+switch-master")
-                .contains("+convert-to-slave", "its greeting is hello");
+                .contains("+convert-to-slave", "its greeting is hello")
+                .doesNotContain("+slave-reconf", "+role-change");
     }
 
     @Test
