@@ -7,6 +7,12 @@ public interface Connection {
     /// A client whose request waits may send this much ahead before it is no longer read.
     int MAX_BYTES_AHEAD = 1024 * 1024;
 
+    /// What a client may have sent and no master has run, while it is carried to the next one.
+    int MAX_CARRIED_BYTES = 32 * 1024 * 1024;
+
+    /// What the state of such a client may take, with its subscriptions and its transaction.
+    int MAX_STATE_BYTES = 1024 * 1024;
+
     /// Bytes that are ready to leave, but may not yet. Exactly one of the two methods is called, once.
     interface Outgoing {
         void send();
@@ -77,6 +83,18 @@ public interface Connection {
     /// Another node has passed this connection on. When that one ends its side, all that it has sent before is still
     /// answered: so it can let a client go without a write whose outcome nobody knows.
     default void passedOn() {}
+
+    /// The node that has passed it on vouches for this state, which its client gets behind the replies of this burst.
+    /// That node takes the client back in a switchover.
+    default void carriedHere(byte[] state) {}
+
+    /// Leads the connection to the next master, if its client asked for the master and not for this node.
+    ///
+    /// @param waitingRequest goes there first; then all that has arrived behind it
+    /// @return whether it is on its way: then its client is gone from this node
+    default boolean carryOn(byte[] state, byte[] waitingRequest) {
+        return false;
+    }
 
     /// Its client has begun to wait for keys.
     default void waitsForKeys() {}

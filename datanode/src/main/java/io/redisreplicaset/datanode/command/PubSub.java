@@ -21,6 +21,7 @@ public final class PubSub {
     private final Map<KeyBytes, Set<Client>> patterns = new LinkedHashMap<>();
     private final Map<KeyBytes, Set<Client>> shardChannels = new LinkedHashMap<>();
     private final RespWriter scratch = new RespWriter(1024);
+    private final RecentMessages recent = new RecentMessages();
     private final RequestRoom room;
 
     public PubSub(RequestRoom room) {
@@ -89,6 +90,7 @@ public final class PubSub {
     ///
     /// @return how many it went to; one client counts once for its channel and once for each pattern
     public int publish(byte[] channel, byte[] message) {
+        recent.add(false, channel, message);
         int receivers = 0;
         Set<Client> direct = channels.get(new KeyBytes(channel));
         if (direct != null) {
@@ -107,8 +109,30 @@ public final class PubSub {
     ///
     /// @return how many it went to
     public int publishShard(byte[] channel, byte[] message) {
+        recent.add(true, channel, message);
         Set<Client> listeners = shardChannels.get(new KeyBytes(channel));
         return listeners == null ? 0 : deliver(listeners, SHARD_MESSAGE, null, channel, message);
+    }
+
+    public RecentMessages recent() {
+        return recent;
+    }
+
+    /// Sends a client those of the [#recent] messages that it listens to.
+    public void deliverRecent(Client client) {
+        Subscriptions own = client.subscriptions();
+        List<Client> alone = List.of(client);
+        for (RecentMessages.Message each : recent.all()) {
+            Set<KeyBytes> names = each.isOfShard() ? own.shardChannels() : own.channels();
+            if (names.contains(new KeyBytes(each.channel()))) {
+                deliver(alone, each.isOfShard() ? SHARD_MESSAGE : MESSAGE, null, each.channel(), each.text());
+            }
+            for (KeyBytes pattern : own.patterns()) {
+                if (!each.isOfShard() && GlobPattern.matches(pattern.bytes(), each.channel())) {
+                    deliver(alone, PATTERN_MESSAGE, pattern.bytes(), each.channel(), each.text());
+                }
+            }
+        }
     }
 
     private int deliver(

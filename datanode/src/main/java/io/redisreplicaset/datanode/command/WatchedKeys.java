@@ -60,6 +60,16 @@ public final class WatchedKeys {
         return isTouched;
     }
 
+    /// Whether the next EXEC depends on anything.
+    public boolean areAny() {
+        return isTouched || !keys.isEmpty();
+    }
+
+    /// Lets the next EXEC fail.
+    public void touch() {
+        isTouched = true;
+    }
+
     void clear() {
         keys.clear();
         isTouched = false;

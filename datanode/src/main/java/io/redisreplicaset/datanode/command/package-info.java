@@ -40,6 +40,7 @@
 /// | [SidePort] | a port with commands and channels of its own |
 /// | [Transaction] | the commands between MULTI and EXEC |
 /// | [PubSub], [Subscriptions] | all channels and who listens to them; what one client listens to |
+/// | [RecentMessages] | what subscribers miss while they are carried to a new master |
 ///
 /// | who hears of changes | duty |
 /// |---|---|

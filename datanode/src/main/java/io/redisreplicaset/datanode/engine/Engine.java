@@ -47,6 +47,7 @@ public final class Engine {
     private final FreedClients freed = new FreedClients();
     private final ParkedClients parked;
     private final BlockedClients blocked;
+    private final CarriedClients carried;
     private final InfoReport info;
     private final EngineControl control;
     private final MemoryUpkeep upkeep;
@@ -102,6 +103,7 @@ public final class Engine {
         this.dispatcher = new Dispatcher(core, node, expiry, admission, pause, monitors, nobody);
         this.parked = new ParkedClients(core, parts, pause, admission, new ServiceOfParked(), freed);
         this.blocked = new BlockedClients(core, dispatcher, parked, freed);
+        this.carried = new CarriedClients(core, node);
         this.scripts = new Scripts(core, admission, dispatcher, parts.process(), this::serveMeanwhile);
         this.info = new InfoReport(
                 core,
@@ -396,6 +398,18 @@ public final class Engine {
                 client.connection().close();
             }
         }
+    }
+
+    /// Sends those clients on to the next master who can go there as they are. Nobody can in the middle of a script.
+    public void carryClients() {
+        if (!isInScript()) {
+            carried.sendOn();
+        }
+    }
+
+    /// See [CarriedClients#receive].
+    public void receive(Client client, byte[] state) {
+        carried.receive(client, state);
     }
 
     /// Holds writes back, or ends the hold of this reason.

@@ -40,6 +40,7 @@
 /// | `AckWaits` | the clients in WAIT and WAITAOF, ordered so that a turn looks at few of them |
 /// | `BlockedClients` | requests that wait for keys |
 /// | `FreedClients` | clients that have waited, and have sent more meanwhile |
+/// | `CarriedClients`, `ClientState` | clients that go on at the next master; what goes with each |
 /// | `IdleClients` | `timeout`: clients that have asked for nothing for long |
 /// | [Propagation] | what commands changed, as bytes of the history |
 /// | [Journal] | the same on its way to the append-only file |

@@ -22,6 +22,10 @@ public sealed interface Effect {
     /// unanswered one without an answer (its outcome is unknown), and close every ordinary client's connection.
     record DropClients(String error) implements Effect {}
 
+    /// The mastership ends as it was planned. Clients that asked for the master, and not for this node, go on at the
+    /// next one with all that was not executed here. The others are dropped, as by [DropClients].
+    record CarryClients(String error) implements Effect {}
+
     /// Close the link to the upstream, and do not open it again. Nothing that it sent and that was not applied yet
     /// may be applied afterwards, and no ack for it may be sent.
     record CloseUpstream() implements Effect {}

@@ -17,6 +17,16 @@ public sealed interface MasterRoute {
     /// Nobody is known: an election is under way, or this node has only just started.
     record Nowhere() implements MasterRoute {}
 
+    /// Whether this names a master, and not the node that `earlier` has named.
+    default boolean leadsAwayFrom(There earlier) {
+        return switch (this) {
+            case Here() -> true;
+            case There(long epoch, String host, int port) ->
+                epoch > earlier.epoch() && !(host.equals(earlier.host()) && port == earlier.port());
+            case Nowhere() -> false;
+        };
+    }
+
     /// The route from a node that is not the master.
     ///
     /// @param newestEpoch the highest that this node has promised or followed. Whoever was master in a lower one is

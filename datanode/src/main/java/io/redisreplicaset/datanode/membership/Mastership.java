@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.membership;
 
+import io.redisreplicaset.datanode.membership.Effect.CarryClients;
 import io.redisreplicaset.datanode.membership.Effect.DropClients;
 import io.redisreplicaset.datanode.membership.Effect.Log;
 import io.redisreplicaset.datanode.membership.Effect.Notify;
@@ -87,15 +88,22 @@ final class Mastership {
             return List.of();
         }
         handOver = HandOver.DONE;
-        return List.of(new DropClients(READONLY));
+        return List.of(new CarryClients(READONLY));
     }
 
     /// The node becomes a replica. Clients of the master have gone where it handed over: who came since knows what it
     /// talks to, and is not cut off a second time.
     List<Effect> giveWay() {
         boolean haveGone = handOver == HandOver.DONE;
+        List<Effect> ended = endWait();
+        return haveGone ? List.of(new Log(ClientNews.CLIENTS_GO_ON)) : ended;
+    }
+
+    /// Clients of a switchover are carried over even where the disk is too slow with the promise.
+    private List<Effect> endWait() {
+        boolean isPlanned = handOver == HandOver.PROMISING;
         List<Effect> dropped = letGoOfClients();
-        return haveGone ? List.of(new Log(ClientNews.CLIENTS_GO_ON)) : dropped;
+        return isPlanned ? List.of(new CarryClients(READONLY)) : dropped;
     }
 
     /// The end of all waiting: no ordinary client may go on believing that it talks to a master.
@@ -198,7 +206,7 @@ final class Mastership {
     List<Effect> tick(long nowNanos) {
         List<Effect> effects = new ArrayList<>();
         if (nowNanos >= writes.parkedUntilNanos()) {
-            effects.addAll(isPaused() ? endPause(nowNanos) : letGoOfClients());
+            effects.addAll(isPaused() ? endPause(nowNanos) : endWait());
         }
         effects.addAll(noteWrites(nowNanos));
         return effects;

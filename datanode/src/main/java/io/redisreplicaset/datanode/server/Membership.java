@@ -98,7 +98,19 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
     /// @param owner runs on the owner's thread
     void connect(Replication replication, Engine engine, Snapshots snapshots, Executor owner) {
         var memory = new SetMember.MemberDisk(disk, new DiskThread("meta-disk"), owner);
-        member.connect(new SetMember.Ports(memory, replication.ofTheSet(), peers, engine::dropClients, snapshots));
+        member.connect(new SetMember.Ports(memory, replication.ofTheSet(), peers, new Clients(engine), snapshots));
+    }
+
+    private record Clients(Engine engine) implements SetMember.ClientService {
+        @Override
+        public void dropClients(String error) {
+            engine.dropClients(error);
+        }
+
+        @Override
+        public void carryClients() {
+            engine.carryClients();
+        }
     }
 
     /// The data is loaded.

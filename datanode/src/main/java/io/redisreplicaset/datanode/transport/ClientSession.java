@@ -30,6 +30,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     private final RequestParser parser = new RequestParser();
     private final PendingInput pending;
     private final OutputGuard outputGuard;
+    private final Carriage carriage;
     private final ReadSwitch readSwitch = new ReadSwitch();
 
     private @Nullable ChannelHandlerContext context;
@@ -45,8 +46,9 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     private String localAddress = "?:0";
     private boolean isLoopback;
 
-    ClientSession(Engine engine, OwnerLoop owner) {
+    ClientSession(Engine engine, OwnerLoop owner, Carriage carriage) {
         this.engine = engine;
+        this.carriage = carriage;
         this.owner = owner;
         this.pending = new PendingInput(engine.clients().requestRoom(), owner.spareInput(), parser, this::hasRoomFor);
         this.outputGuard = new OutputGuard(engine);
@@ -154,6 +156,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         }
         engine.endBurst(itsClient);
         parser.forgetRequest();
+        carriage.endOfBurst(context, itsClient);
         return at;
     }
 
@@ -295,6 +298,37 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void passedOn() {
         isPassedOn = true;
+    }
+
+    @Override
+    public void carriedHere(byte[] state) {
+        carriage.arrives(state);
+    }
+
+    /// Goes on where a [Passage] or another master has stopped, and releases `unrun`.
+    void takeOver(byte[] state, ByteBuf unrun) {
+        Client itsClient = client;
+        if (itsClient != null && !isClosing) {
+            engine.receive(itsClient, state);
+            pending.append(unrun, unrun.readableBytes());
+            resume();
+            boundPending(itsClient);
+        }
+        unrun.release();
+    }
+
+    @Override
+    public boolean carryOn(byte[] state, byte[] waitingRequest) {
+        if (isClosing || readSwitch.hasEnded() || !carriage.leadsOn()) {
+            return false;
+        }
+        ChannelHandlerContext ctx = context();
+        ByteBuf unrun = Unpooled.wrappedBuffer(
+                Unpooled.wrappedBuffer(waitingRequest), Unpooled.wrappedBuffer(pending.bytes(), 0, pending.length()));
+        channelInactive(ctx);
+        context = null;
+        carriage.leave(ctx, state, unrun);
+        return true;
     }
 
     /// One whose input has ended may be gone, and an element that it took would be lost.

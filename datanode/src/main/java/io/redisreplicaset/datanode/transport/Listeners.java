@@ -175,7 +175,7 @@ public final class Listeners {
 
     /// @param tls empty for a port without TLS; else what becomes of those who come without it
     private ServerBootstrap bootstrap(Optional<Doorway.Plain> tls) {
-        return bootstrap(() -> new ClientSession(engine, owner), tls);
+        return bootstrap(() -> new ClientSession(engine, owner, new Carriage(engine, masterPort)), tls);
     }
 
     /// Nothing of a client is read before it is known who reads it.

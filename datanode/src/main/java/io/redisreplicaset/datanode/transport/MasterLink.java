@@ -11,7 +11,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.socket.DuplexChannel;
 import io.redisreplicaset.datanode.login.LoginCall;
-import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.resp.ReplyParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
@@ -24,22 +23,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The connection to the master on behalf of one client. It logs in, and asks whether the other node is the master and
-/// takes the client; behind a yes it carries bytes, and knows nothing of what they mean.
+/// takes the client; behind a yes it carries bytes, and knows nothing of what they mean but their [Frame].
 final class MasterLink extends ChannelInboundHandlerAdapter {
     private static final int CONNECT_TIMEOUT_MILLIS = 1000;
     private static final int MAX_ANSWER_BYTES = 4096;
 
+    private final MasterPort port;
     private final OwnerLoop owner;
     private final List<String> announcement;
-    private final SetPassword password;
+    private final byte @Nullable [] state;
     private final MasterRoute.There master;
     private final Listener listener;
     private final ReplyParser answers = new ReplyParser(MAX_ANSWER_BYTES);
+    private final Frame.Reader frames = new Frame.Reader();
     private @Nullable Channel channel;
     private @Nullable LoginCall login;
     private int answersDue;
     private boolean isTaken;
     private boolean isAbandoned;
+    private boolean requestsHaveEnded;
 
     /// Hears how it goes, on the owner's thread; nothing more after [#abandon].
     interface Listener {
@@ -50,7 +52,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         void refused(String why);
 
         /// @param bytes the listener's to release
-        void replied(ByteBuf bytes);
+        void got(Frame kind, ByteBuf bytes);
 
         /// All that was there is read.
         void repliesRead();
@@ -62,18 +64,24 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         void closed();
     }
 
-    /// @param announcement the `REPLICASET CLIENT` that asks for the client
+    /// @param announcement the command that asks for the client
+    /// @param state its last argument; null where it has none, and replies come without frames
     MasterLink(
-            OwnerLoop owner,
+            MasterPort port,
             List<String> announcement,
-            SetPassword password,
+            byte @Nullable [] state,
             MasterRoute.There master,
             Listener listener) {
-        this.owner = owner;
+        this.port = port;
+        this.owner = port.owner();
         this.announcement = announcement;
-        this.password = password;
+        this.state = state;
         this.master = master;
         this.listener = listener;
+    }
+
+    MasterRoute.There master() {
+        return master;
     }
 
     void open() {
@@ -135,18 +143,25 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
             ChannelActions.close(ctx);
             return;
         }
-        LoginCall call = password.call(Addresses.of(ctx.channel()).remote());
+        // A carried client may be silent for days, and has to learn when the way to the master is cut.
+        SocketOptions.tune(ctx.channel(), port.settings());
+        LoginCall call = port.password().call(Addresses.of(ctx.channel()).remote());
         login = call;
-        ask(ctx, List.of(call.hello()));
+        ask(ctx, call.hello(), false);
     }
 
-    private void ask(ChannelHandlerContext ctx, List<List<String>> commands) {
+    private void ask(ChannelHandlerContext ctx, List<String> ofLogin, boolean announces) {
         RespWriter question = new RespWriter(512);
-        for (List<String> words : commands) {
-            question.array(words.size());
-            words.forEach(question::bulk);
+        question.array(ofLogin.size());
+        ofLogin.forEach(question::bulk);
+        if (announces) {
+            question.array(announcement.size() + (state == null ? 0 : 1));
+            announcement.forEach(question::bulk);
+            if (state != null) {
+                question.bulk(state);
+            }
         }
-        answersDue = commands.size();
+        answersDue = announces ? 2 : 1;
         ByteBuf bytes = ctx.alloc().directBuffer(question.length());
         bytes.writeBytes(question.buffer(), 0, question.length());
         ChannelActions.write(ctx, bytes);
@@ -154,25 +169,21 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     }
 
     private void takeAnswer(ChannelHandlerContext ctx, ByteBuf bytes) {
-        byte[] arrived = new byte[bytes.readableBytes()];
+        // Line by line: frames may follow at once.
+        int lineBytes = bytes.bytesBefore((byte) '\n') + 1;
+        byte[] arrived = new byte[lineBytes > 0 ? lineBytes : bytes.readableBytes()];
         bytes.readBytes(arrived);
-        bytes.release();
         answers.feed(arrived, 0, arrived.length);
-        try {
-            for (RespValue answer = answers.next(); answer != null; answer = answers.next()) {
-                answersDue--;
-                if (answersDue == 0) {
-                    LoginCall call = login;
-                    if (call == null) {
-                        settle(answer);
-                        return;
-                    }
-                    login = null;
-                    proveAndAsk(ctx, call.proof(answer.asText()));
-                }
-            }
-        } catch (RespProtocolException broken) {
-            failed(String.valueOf(broken.getMessage()));
+        RespValue answer = answers.next();
+        if (answer == null || --answersDue > 0) {
+            return;
+        }
+        LoginCall call = login;
+        login = null;
+        if (call == null) {
+            settle(answer);
+        } else {
+            proveAndAsk(ctx, call.proof(answer.asText()));
         }
     }
 
@@ -182,7 +193,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
             failed("the node there does not prove that it is of this set: " + LoginCall.POSSIBLE_CAUSES);
             return;
         }
-        ask(ctx, List.of(proof.get(), announcement));
+        ask(ctx, proof.get(), true);
     }
 
     private void settle(RespValue answer) {
@@ -202,6 +213,10 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         ChannelFuture _ = open.write(bytes, open.voidPromise());
     }
 
+    boolean takesMore() {
+        return channel().isWritable();
+    }
+
     void flush() {
         Channel open = channel();
         open.flush();
@@ -212,6 +227,10 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
 
     /// The client has closed its side: the master learns it behind the last request, and may still answer.
     void endOfRequests() {
+        if (requestsHaveEnded) {
+            return;
+        }
+        requestsHaveEnded = true;
         Channel open = channel();
         ChannelFuture _ = open.writeAndFlush(open.alloc().buffer(0)).addListener(written -> {
             if (written.isSuccess() && open instanceof DuplexChannel duplex) {
@@ -230,12 +249,27 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
+        try {
+            while (!isTaken && !isAbandoned && bytes.isReadable()) {
+                takeAnswer(ctx, bytes);
+            }
+            if (state != null && !isAbandoned) {
+                frames.read(bytes, this::tell);
+            } else if (bytes.isReadable()) {
+                tell(Frame.REPLIES, bytes.retain());
+            }
+        } catch (RespProtocolException broken) {
+            ended(String.valueOf(broken.getMessage()));
+        } finally {
+            bytes.release();
+        }
+    }
+
+    private void tell(Frame kind, ByteBuf bytes) {
         if (isAbandoned) {
             bytes.release();
-        } else if (isTaken) {
-            listener.replied(bytes);
         } else {
-            takeAnswer(ctx, bytes);
+            listener.got(kind, bytes);
         }
     }
 
@@ -255,6 +289,10 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        ended("the connection was closed");
+    }
+
+    private void ended(String why) {
         if (isAbandoned) {
             return;
         }
@@ -262,7 +300,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
             isAbandoned = true;
             listener.closed();
         } else {
-            failed("the connection was closed");
+            failed(why);
         }
     }
 

@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 ///      '-----> waits, unread --it is known who is--------------> one of the two
 ///                            --time is up----------------------> MASTERDOWN
 /// ```
-/// Nobody here is ever served from the data of a replica.
+/// Nobody here is ever served from the data of a replica. In a planned switchover the ordinary clients that came by
+/// this port enter the picture again, with their [Luggage].
 public final class MasterPort implements EnginePart, InfoSource, ShutdownParties.Passages {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -40,6 +41,14 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
 
     /// Those that wait for a master.
     private final Set<Passage> unsettled = new LinkedHashSet<>();
+
+    private final Set<Leaving> leaving = new LinkedHashSet<>();
+
+    /// A connection that is served no more, and has a last duty before the node may end.
+    interface Leaving {
+        /// Closes it where that takes too long.
+        void look(long nowNanos);
+    }
 
     private MasterRoute lastRoute = new MasterRoute.Nowhere();
     private long nextLookNanos;
@@ -59,15 +68,30 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
         return owner;
     }
 
-    /// The way to the master for one client.
-    MasterLink link(MasterRoute.There master, SetTls.Arrival client, MasterLink.Listener listener) {
+    Settings settings() {
+        return settings;
+    }
+
+    SetPassword password() {
+        return password;
+    }
+
+    /// The way to the master for one client, who may be given back.
+    MasterLink link(MasterRoute.There master, SetTls.Arrival client, byte[] state, MasterLink.Listener listener) {
+        String setId = settings.get(Directives.REPLICASET_ID);
+        List<String> words = List.of("REPLICASET", "CARRY", setId, Long.toString(master.epoch()), client.word());
+        return new MasterLink(this, words, state, master, listener);
+    }
+
+    /// The same to a master of a release that can't take a state, or give a client back.
+    MasterLink plainLink(MasterRoute.There master, SetTls.Arrival client, MasterLink.Listener listener) {
         List<String> announcement = new ArrayList<>(
                 List.of("REPLICASET", "CLIENT", settings.get(Directives.REPLICASET_ID), Long.toString(master.epoch())));
         // A master that takes a plain link takes any client, and may be of a release that does not know the word.
         if (SetTls.of(settings).encryptsLinks()) {
             announcement.add(client.word());
         }
-        return new MasterLink(owner, announcement, password, master, listener);
+        return new MasterLink(this, announcement, null, master, listener);
     }
 
     /// A connection was accepted.
@@ -78,9 +102,22 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
             passage.refuse("ERR max number of clients reached");
             return;
         }
+        waits(passage);
+        passage.look(directory.get(), owner.nanos());
+    }
+
+    /// It needs a master: for the first time, or again.
+    void waits(Passage passage) {
         all.add(passage);
         unsettled.add(passage);
-        passage.look(directory.get(), owner.nanos());
+    }
+
+    void leaves(Leaving connection) {
+        leaving.add(connection);
+    }
+
+    void hasLeft(Leaving connection) {
+        leaving.remove(connection);
     }
 
     /// It is an ordinary client from here on, or gone.
@@ -111,6 +148,7 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
     @Override
     public void tick(long nowNanos) {
         look(all, nowNanos);
+        List.copyOf(leaving).forEach(connection -> connection.look(nowNanos));
     }
 
     @Override
@@ -145,7 +183,7 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
 
     @Override
     public boolean areOver() {
-        return all.isEmpty();
+        return all.isEmpty() && leaving.isEmpty();
     }
 
     @Override

@@ -10,8 +10,7 @@ import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 ///   WAITING --a master is known--> ASKING --it takes the client--> PASSING
-///      ^                              |
-///      '--- refused, or no answer ----'        any --> GONE: served here, refused, or closed
+///    ^   ^                            |                              | it is master no more
+///    |   '--- refused, or no answer --'                              v
+///    '------------ all is back that it has not run ------------- RETURNING
+///
+///   any --> GONE: served here, refused, or closed
 /// ```
 /// What the client sends is read only while there is somewhere to send it to, and only as fast as it gets there.
 final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.Listener {
@@ -34,28 +36,49 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         WAITING,
         ASKING,
         PASSING,
+        RETURNING,
         GONE
     }
 
     private final MasterPort port;
     private final Engine engine;
-    private final long cameNanos;
 
-    /// What was read although nobody asked for it: a transport does that when the client has closed its side.
-    private final Deque<ByteBuf> early = new ArrayDeque<>();
+    /// Also takes what was read unasked: a transport does that when the client has closed its side.
+    private Luggage luggage;
+
+    /// What a master is giving back. It goes before the luggage.
+    private final Luggage returned;
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable MasterLink link;
-    private PassageClock clock;
+    private PassageEnd clock;
     private State state = State.WAITING;
+    private long cameNanos;
     private long askedNanos;
     private boolean requestsHaveEnded;
+    private boolean clientHasEnded;
+
+    /// The master is of a release that does not know `REPLICASET CARRY`.
+    private boolean asksPlainly;
 
     Passage(MasterPort port, Engine engine) {
         this.port = port;
         this.engine = engine;
         cameNanos = port.owner().nanos();
         clock = new PassageClock(cameNanos);
+        luggage = new Luggage(engine.clients().requestRoom());
+        returned = new Luggage(engine.clients().requestRoom());
+    }
+
+    /// Takes a connection over from its session: this node is master no more.
+    static void carry(MasterPort port, Engine engine, ChannelHandlerContext ofSession, Luggage luggage) {
+        Passage passage = new Passage(port, engine);
+        passage.luggage = luggage;
+        passage.context = Handover.replaceSession(ofSession, passage);
+        passage.readMore(false);
+        // The session's last replies.
+        passage.context().flush();
+        port.waits(passage);
     }
 
     private ChannelHandlerContext context() {
@@ -88,21 +111,28 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
                     refused("no answer");
                 }
             }
-            case PASSING -> endInTime(nowNanos);
+            case PASSING -> endInTime(route, nowNanos);
+            case RETURNING -> {
+                if (nowNanos - askedNanos >= PassageClock.LONGEST_NANOS) {
+                    end();
+                }
+            }
             case GONE -> {}
         }
     }
 
-    private void endInTime(long nowNanos) {
-        switch (clock.at(nowNanos, port.nodeEnds())) {
+    private void endInTime(MasterRoute route, long nowNanos) {
+        switch (clock.at(nowNanos, port.nodeEnds(), route.leadsAwayFrom(link().master()))) {
             case PASSES -> {}
-            case STOPS -> {
-                // The master answers what it has, and closes; the client's next request is read by nobody.
-                readMore(false);
-                endRequests();
-            }
+            case STOPS -> stop();
             case ENDS -> end();
         }
+    }
+
+    /// The master answers what it has, and closes; the client's next request is read by nobody.
+    private void stop() {
+        readMore(false);
+        endRequests();
     }
 
     private void choose(MasterRoute route, long nowNanos) {
@@ -120,27 +150,28 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         state = State.ASKING;
         askedNanos = nowNanos;
         port.line().asking(1);
-        SetTls.Arrival arrival = context().channel().attr(ARRIVAL).get();
-        MasterLink opening = port.link(master, arrival == null ? SetTls.Arrival.PLAIN : arrival, this);
+        SetTls.Arrival arrival =
+                Objects.requireNonNullElse(context().channel().attr(ARRIVAL).get(), SetTls.Arrival.PLAIN);
+        MasterLink opening =
+                asksPlainly ? port.plainLink(master, arrival, this) : port.link(master, arrival, luggage.state(), this);
         link = opening;
         opening.open();
     }
 
     /// This node is the master: the connection is one like any other from here on.
     private void serveHere() {
+        byte[] itsState = luggage.state();
+        ByteBuf unrun = luggage.allPieces();
         leave();
-        ClientSession session = new ClientSession(engine, port.owner());
+        ClientSession session = new ClientSession(engine, port.owner(), Carriage.ofMasterPort(engine, port));
         ChannelHandlerContext ctx = Handover.replaceSession(context(), session);
         // First: what has come already may give the session a reason to stop.
         readMore(true);
         session.channelActive(ctx);
-        if (!early.isEmpty()) {
-            early.forEach(bytes -> session.channelRead(ctx, bytes));
-            early.clear();
-            session.channelReadComplete(ctx);
-        }
+        session.takeOver(itsState, unrun);
         if (requestsHaveEnded) {
-            ChannelActions.closeBehindWrites(ctx);
+            session.passedOn();
+            session.userEventTriggered(ctx, ChannelInputShutdownEvent.INSTANCE);
         }
     }
 
@@ -160,7 +191,11 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         if (open != null) {
             open.abandon();
         }
-        ChannelActions.closeBehindWrites(ctx);
+        if (clock instanceof CarriedClock && !clientHasEnded && ctx.channel().isActive()) {
+            Farewell.begin(port, ctx);
+        } else {
+            ChannelActions.closeBehindWrites(ctx);
+        }
     }
 
     private void leave() {
@@ -168,6 +203,8 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
             port.line().asking(-1);
         }
         state = State.GONE;
+        luggage.clear();
+        returned.clear();
         port.left(this);
     }
 
@@ -177,18 +214,29 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
     public void taken() {
         port.line().asking(-1);
         state = State.PASSING;
-        clock = new PassageClock(port.owner().nanos());
+        long nowNanos = port.owner().nanos();
+        clock = isCarried() ? new CarriedClock(nowNanos) : new PassageClock(nowNanos);
+        luggage.dropState();
         port.settled(this);
+        sendLuggage();
+    }
+
+    /// Until a master has taken it.
+    private boolean isCarried() {
+        return luggage.state().length > 0;
+    }
+
+    /// As fast as the master takes it; the client is read again behind the last of it.
+    private void sendLuggage() {
         MasterLink open = link();
-        if (!early.isEmpty()) {
-            early.forEach(this::pass);
-            early.clear();
-            open.flush();
+        while (luggage.hasRequests() && open.takesMore()) {
+            pass(luggage.nextPiece());
         }
-        if (requestsHaveEnded) {
+        open.flush();
+        if (requestsHaveEnded && !luggage.hasRequests()) {
             open.endOfRequests();
         }
-        readMore(true);
+        readMore(state == State.PASSING && !luggage.hasRequests() && open.takesMore() && clock.listens());
     }
 
     /// A node that has just been promoted, or deposed, may know better in a moment.
@@ -200,25 +248,74 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         link = null;
         if (why.startsWith("ERR max number of clients") || why.startsWith(SetTls.REFUSED)) {
             refuse(why);
+        } else if (why.startsWith("ERR unknown subcommand") && isCarried()) {
+            refuse("READONLY The set has another master, which can't take this connection over");
+        } else if (why.startsWith("ERR unknown subcommand")) {
+            asksPlainly = true;
         }
     }
 
     @Override
-    public void replied(ByteBuf bytes) {
-        clock.answered();
-        ChannelActions.write(context(), bytes);
+    public void got(Frame kind, ByteBuf bytes) {
+        boolean isKept = switch (kind) {
+            case REPLIES -> {
+                clock.answered();
+                ChannelActions.write(context(), bytes);
+                yield true;
+            }
+            case STATE -> {
+                beginReturn();
+                yield returned.addState(bytes);
+            }
+            case REQUESTS -> returned.add(bytes);
+            case END -> {
+                bytes.release();
+                waitAgain();
+                yield true;
+            }
+        };
+        if (!isKept) {
+            end();
+        }
+    }
+
+    /// What the master has not run ends where this side of the link does.
+    private void beginReturn() {
+        if (state == State.PASSING) {
+            state = State.RETURNING;
+            askedNanos = port.owner().nanos();
+            readMore(false);
+            link().endOfRequests();
+            link().readMore(true);
+        }
+    }
+
+    private void waitAgain() {
+        link().abandon();
+        link = null;
+        luggage.putInFront(returned);
+        state = State.WAITING;
+        cameNanos = port.owner().nanos();
+        context().flush();
+        port.waits(this);
     }
 
     @Override
     public void repliesRead() {
         ChannelHandlerContext ctx = context();
         ctx.flush();
-        link().readMore(ctx.channel().isWritable());
+        if (state == State.PASSING) {
+            link().readMore(ctx.channel().isWritable());
+        }
     }
 
     @Override
     public void readsMore(boolean wanted) {
-        readMore(wanted && clock.listens());
+        if (wanted && state == State.PASSING) {
+            sendLuggage();
+        } else {
+            readMore(false);
+        }
     }
 
     @Override
@@ -253,10 +350,17 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        switch (state) {
-            case WAITING, ASKING -> early.add(bytes);
-            case PASSING -> pass(bytes);
-            case GONE -> bytes.release();
+        if (state == State.GONE || requestsHaveEnded) {
+            bytes.release();
+        } else if (state != State.PASSING || luggage.hasRequests()) {
+            if (!luggage.add(bytes)) {
+                end();
+            }
+        } else if (clock.stopsBefore(bytes)) {
+            bytes.release();
+            stop();
+        } else {
+            pass(bytes);
         }
     }
 
@@ -278,6 +382,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
+            clientHasEnded = true;
             endRequests();
         }
     }
@@ -286,7 +391,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         if (!requestsHaveEnded) {
             requestsHaveEnded = true;
             if (state == State.PASSING) {
-                link().endOfRequests();
+                sendLuggage();
             }
         }
     }
@@ -300,8 +405,6 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         if (open != null) {
             open.abandon();
         }
-        early.forEach(ByteBuf::release);
-        early.clear();
     }
 
     @Override

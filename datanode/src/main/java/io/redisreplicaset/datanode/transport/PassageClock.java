@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 ///      '----------------------------------- time is up: ENDS ------------------------------^
 /// ```
 /// Pure; all times are of the monotonic clock.
-final class PassageClock {
+final class PassageClock implements PassageEnd {
     /// The Service leads to the master by then, in all but the slowest clusters.
     static final long EASY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -19,12 +19,6 @@ final class PassageClock {
     /// For one that does not take its replies.
     static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    enum Stage {
-        PASSES,
-        STOPS,
-        ENDS
-    }
-
     private final long beganNanos;
     private Stage stage = Stage.PASSES;
     private boolean isAnswered = true;
@@ -33,23 +27,23 @@ final class PassageClock {
         beganNanos = nowNanos;
     }
 
-    /// The client has sent something, perhaps a part of a request.
-    void asked() {
+    @Override
+    public void asked() {
         isAnswered = false;
     }
 
-    /// The master has sent something.
-    void answered() {
+    @Override
+    public void answered() {
         isAnswered = true;
     }
 
-    /// Whether the client is still read.
-    boolean listens() {
+    @Override
+    public boolean listens() {
         return stage == Stage.PASSES;
     }
 
-    /// @param nodeEnds the process waits for this connection to end
-    Stage at(long nowNanos, boolean nodeEnds) {
+    @Override
+    public Stage at(long nowNanos, boolean nodeEnds, boolean anotherIsMaster) {
         long age = nowNanos - beganNanos;
         boolean isTime = nodeEnds || age >= EASY_NANOS;
         if (age >= LONGEST_NANOS) {

@@ -21,7 +21,10 @@
 /// | `SharedReadBuffer` | one buffer for all that is read |
 /// | [MasterPort], `Passage` | the port that means "the master"; one client on it |
 /// | `PassageLine` | how many of them are announced to the master at once, and how long the others wait |
-/// | `MasterLink`, `PassageClock` | its connection to the master; when that one ends |
+/// | `MasterLink`, `PassageEnd`, `PassageClock` | its connection to the master; when that one ends |
+/// | `Carriage`, `Luggage` | how a session leaves for the next master; what it takes along |
+/// | `Frame`, `WayBack` | what a master sends to the node that brought a client; how it gives the client back |
+/// | `CarriedClock`, `Farewell` | when a carried connection ends; how, without losing a reply |
 /// | [UpstreamConnector], `UpstreamChannel` | opens links to upstreams; one of them |
 /// | [ReplicaFeed] | the way out to one replica |
 /// | [PeerLinks], `PeerLink` | heartbeats to the other nodes of the set; one connection for them |

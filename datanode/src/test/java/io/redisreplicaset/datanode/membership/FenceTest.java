@@ -6,6 +6,7 @@ import static io.redisreplicaset.datanode.membership.NodeUnderTest.SET;
 import static io.redisreplicaset.datanode.membership.NodeUnderTest.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.membership.Effect.CarryClients;
 import io.redisreplicaset.datanode.membership.Effect.CloseUpstream;
 import io.redisreplicaset.datanode.membership.Effect.DropClients;
 import io.redisreplicaset.datanode.membership.Effect.Log;
@@ -201,12 +202,25 @@ final class FenceTest {
         master.accept(master.node.commands().pause(SET, 5_000, master.now));
         master.diskIsSlow = true;
         master.fence(2);
-        assertThat(master.kindsOfEffects()).doesNotContain(DropClients.class);
+        assertThat(master.kindsOfEffects()).doesNotContain(DropClients.class, CarryClients.class);
 
         List<Effect> told = master.node.persisted(master.lastMetaAskedFor(), master.now);
 
-        assertThat(told).contains(new DropClients(Mastership.READONLY));
+        assertThat(told).contains(new CarryClients(Mastership.READONLY));
         assertThat(master.node.readsAreParked()).as("who comes back waits").isTrue();
+    }
+
+    @Test
+    void clients_of_a_switchover_are_carried_over_although_the_disk_is_too_slow() {
+        NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
+        master.accept(master.node.commands().pause(SET, 5_000, master.now));
+        master.diskIsSlow = true;
+        master.fence(2);
+        master.effects.clear();
+
+        master.pass(SECOND);
+
+        assertThat(master.effects).containsExactly(new CarryClients(Mastership.READONLY));
     }
 
     @Test

@@ -122,6 +122,7 @@ final class NodeUnderTest {
                     carryOut(node.markerAppended(offset, now));
                 }
                 case Effect.DropClients _,
+                        Effect.CarryClients _,
                         Effect.CloseUpstream _,
                         Effect.ConnectUpstream _,
                         Effect.ShiftReplicationId _,

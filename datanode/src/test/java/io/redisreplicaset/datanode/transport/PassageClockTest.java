@@ -5,7 +5,7 @@ import static io.redisreplicaset.datanode.transport.PassageClock.FIRM_NANOS;
 import static io.redisreplicaset.datanode.transport.PassageClock.LONGEST_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.transport.PassageClock.Stage;
+import io.redisreplicaset.datanode.transport.PassageEnd.Stage;
 import org.junit.jupiter.api.Test;
 
 final class PassageClockTest {
@@ -15,10 +15,10 @@ final class PassageClockTest {
     void stops_behind_a_reply_when_it_is_old_enough() {
         clock.asked();
         clock.answered();
-        assertThat(clock.at(EASY_NANOS - 1, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(EASY_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
         assertThat(clock.listens()).isTrue();
 
-        assertThat(clock.at(EASY_NANOS, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(EASY_NANOS, false, false)).isEqualTo(Stage.STOPS);
         assertThat(clock.listens()).isFalse();
     }
 
@@ -26,35 +26,35 @@ final class PassageClockTest {
     void a_request_that_is_being_sent_is_not_cut_off() {
         clock.asked();
 
-        assertThat(clock.at(EASY_NANOS, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(EASY_NANOS, true)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(EASY_NANOS, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(EASY_NANOS, true, false)).isEqualTo(Stage.PASSES);
     }
 
     @Test
     void a_client_that_always_has_a_request_under_way_is_stopped_all_the_same() {
         clock.asked();
 
-        assertThat(clock.at(FIRM_NANOS - 1, false)).isEqualTo(Stage.PASSES);
-        assertThat(clock.at(FIRM_NANOS, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(FIRM_NANOS - 1, false, false)).isEqualTo(Stage.PASSES);
+        assertThat(clock.at(FIRM_NANOS, false, false)).isEqualTo(Stage.STOPS);
     }
 
     @Test
     void once_stopped_it_stays_so() {
-        assertThat(clock.at(EASY_NANOS, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(EASY_NANOS, false, false)).isEqualTo(Stage.STOPS);
 
         clock.asked();
 
-        assertThat(clock.at(EASY_NANOS + 1, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(EASY_NANOS + 1, false, false)).isEqualTo(Stage.STOPS);
     }
 
     @Test
     void does_not_wait_to_grow_old_where_the_node_is_to_end() {
-        assertThat(clock.at(1, true)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(1, true, false)).isEqualTo(Stage.STOPS);
     }
 
     @Test
     void a_client_that_does_not_take_its_replies_is_let_go_in_the_end() {
-        assertThat(clock.at(LONGEST_NANOS - 1, false)).isEqualTo(Stage.STOPS);
-        assertThat(clock.at(LONGEST_NANOS, false)).isEqualTo(Stage.ENDS);
+        assertThat(clock.at(LONGEST_NANOS - 1, false, false)).isEqualTo(Stage.STOPS);
+        assertThat(clock.at(LONGEST_NANOS, false, false)).isEqualTo(Stage.ENDS);
     }
 }

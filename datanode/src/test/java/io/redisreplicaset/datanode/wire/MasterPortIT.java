@@ -2,7 +2,6 @@ package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.persistence.PeerServer;
 import io.redisreplicaset.datanode.resp.RespValue;
 import io.redisreplicaset.datanode.server.NodeProcess;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
@@ -31,45 +29,6 @@ final class MasterPortIT {
 
     @TempDir
     Path folder = Path.of("");
-
-    /// A set whose nodes each have that port.
-    private static final class Doors implements AutoCloseable {
-        final MemberSet set;
-        final List<Integer> ports = new ArrayList<>();
-
-        Doors(Path folder, int nodes, String... directives) throws IOException {
-            set = MemberSet.start(folder, 0);
-            for (int i = 0; i < nodes; i++) {
-                ports.add(PeerServer.freePort());
-                List<String> all = new ArrayList<>(Arrays.asList(directives));
-                all.addAll(List.of("--replicaset-master-port", Integer.toString(ports.getLast())));
-                set.add(folder, all.toArray(String[]::new));
-            }
-        }
-
-        Wire client(int node) {
-            return new Wire(ports.get(node));
-        }
-
-        Jedis jedis(int node) {
-            return new Jedis("127.0.0.1", ports.get(node), (int) PATIENCE.toMillis());
-        }
-
-        int passing(int node) {
-            try (Wire direct = set.node(node).client()) {
-                return direct.say("INFO", "replicaset")
-                        .lines()
-                        .filter(line -> line.startsWith("clients_on_their_way_to_the_master:"))
-                        .mapToInt(line -> Integer.parseInt(line.substring(line.indexOf(':') + 1)))
-                        .sum();
-            }
-        }
-
-        @Override
-        public void close() {
-            set.close();
-        }
-    }
 
     @Test
     void leads_to_the_master_from_every_node_and_the_plain_port_does_not() throws IOException {

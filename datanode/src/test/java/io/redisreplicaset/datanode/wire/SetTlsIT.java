@@ -94,6 +94,32 @@ final class SetTlsIT {
         }
     }
 
+    @Test
+    void a_client_is_carried_over_and_given_back_with_tls() throws IOException {
+        List<Node> both = List.of(start("required"), start("required"));
+        join(both.getFirst(), both.getLast());
+
+        try (Wire client = connect("required", both.getFirst().masterPort)) {
+            assertThat(client.say("SELECT", "3")).isEqualTo("OK");
+            for (int round = 1; round <= 3; round++) {
+                Node from = both.get((round - 1) % 2);
+                Node to = both.get(round % 2);
+                String epoch = Integer.toString(round + 1);
+                from.steer("PAUSE", SET, "60000");
+                await(() -> to.steer("STATUS").number("offset")
+                        == from.steer("STATUS").number("offset"));
+                client.send("APPEND", "k", "x".repeat(200_000));
+
+                from.steer("FENCE", SET, epoch, "test");
+                String voter = to.steer("FENCE", SET, epoch, "test").text("nodeId");
+                to.steer("PROMOTE", SET, epoch, "test", "1", voter);
+                from.steer("FOLLOW", SET, epoch, "127.0.0.1", to.port());
+
+                assertThat(client.readText()).isEqualTo(Integer.toString(round * 200_000));
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"no, allowed", "allowed, preferred", "preferred, required"})
     void neighbours_replicate_hear_each_other_and_pass_clients_on(String ofMaster, String ofReplica)

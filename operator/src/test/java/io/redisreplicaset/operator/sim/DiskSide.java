@@ -75,7 +75,7 @@ final class DiskSide {
             if (queue.ended(tryToStore(meta), node.now())) {
                 // A master that hands over lets its clients go only by this answer.
                 node.carryOut(node.membership().persisted(meta, node.now()).stream()
-                        .filter(Effect.DropClients.class::isInstance)
+                        .filter(Effect.CarryClients.class::isInstance)
                         .toList());
             }
             return;

@@ -227,6 +227,8 @@ final class NodeProcess {
                 }
             }
             case Effect.DropClients(String error) -> clients.drop(error);
+            // These clients ask for a node, and not for the master.
+            case Effect.CarryClients(String error) -> clients.drop(error);
             case Effect.CloseUpstream() -> upstream.close();
             case Effect.ConnectUpstream(var target) -> upstream.follow(target);
             case Effect.ShiftReplicationId() -> {

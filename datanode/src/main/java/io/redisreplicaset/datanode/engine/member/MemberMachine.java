@@ -147,6 +147,10 @@ final class MemberMachine {
                 core.log().notice("Clients are let go: " + error);
                 ports().clients().dropClients(error);
             }
+            case Effect.CarryClients(String error) -> {
+                ports().clients().carryClients();
+                carryOut(new Effect.DropClients(error));
+            }
             case Effect.CloseUpstream() -> ports().replication().closeUpstream();
             case Effect.ConnectUpstream(var upstream) -> ports().replication().connectUpstream(upstream);
             case Effect.ShiftReplicationId() -> {
@@ -189,6 +193,7 @@ final class MemberMachine {
     }
 
     private void appendMarker(HistoryMarker marker) {
+        core.pubSub().recent().keepFrom(core.stream().offset(), core.clock().nanos());
         long end = ports().replication().appendMarker(marker);
         appendedOffset = end;
         core.log()
@@ -215,6 +220,7 @@ final class MemberMachine {
         }
         lackedBase = lacksBase();
         watchers.keepAlive(nowNanos);
+        core.pubSub().recent().expire(nowNanos);
     }
 
     /// The orderly end. It waits for the disk.

@@ -87,7 +87,16 @@ final class ReplicasetCommand implements MembershipControl {
                 machine.watchers().add(in.client());
             }
             case "heartbeat" -> heartbeat(in, nowNanos);
-            case "client" -> client(in, nowNanos);
+            case "client" -> {
+                require(in, 4, 5);
+                client(in, nowNanos);
+            }
+            case "carry" -> {
+                require(in, 6, 6);
+                in.secret(5);
+                client(in, nowNanos);
+                in.client().connection().carriedHere(in.bytes(5));
+            }
             case "help" -> help(in);
             default -> throw ErrorReply.unknownSubcommand(in.text(1), "REPLICASET");
         }
@@ -125,13 +134,12 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     /// The node that has passed this connection on is done with its introduction: what follows is said by an ordinary
-    /// client, who has to log in for himself.
+    /// client, who has to log in for himself unless that node vouches for him.
     private void client(Invocation in, long nowNanos) {
-        require(in, 4, 5);
         machine.settle(machine.membership().clientPassedOn(in.text(2), epoch(in, 3), nowNanos));
         Settings settings = in.node().settings();
         // The node in between has shown its own certificate, and may ask less of clients than this one does.
-        SetTls.Arrival arrival = in.count() == 5 ? SetTls.Arrival.of(in.text(4)) : SetTls.Arrival.PLAIN;
+        SetTls.Arrival arrival = in.count() >= 5 ? SetTls.Arrival.of(in.text(4)) : SetTls.Arrival.PLAIN;
         Optional<String> refusal = SetTls.refusal(settings, arrival);
         if (refusal.isPresent()) {
             throw new ErrorReply(refusal.get());
@@ -235,6 +243,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Between nodes.",
                 "CLIENT <setId> <epoch> [plain|tls|certified]",
                 "    Between nodes: what follows comes from a client of the master of that epoch.",
+                "CARRY <setId> <epoch> plain|tls|certified <state>",
+                "    The same for a client that may have been served before, and can be given back.",
                 "HELP",
                 "    Print this help.");
         in.reply().lines(lines);

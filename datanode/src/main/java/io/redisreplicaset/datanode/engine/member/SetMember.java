@@ -48,6 +48,9 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
     public interface ClientService {
         /// See [io.redisreplicaset.datanode.engine.Engine#dropClients].
         void dropClients(String error);
+
+        /// See [io.redisreplicaset.datanode.engine.Engine#carryClients].
+        void carryClients();
     }
 
     private final EngineCore core;

@@ -45,7 +45,7 @@ final class MemberUnderTest {
         MembershipConfig config = new MembershipConfig("set-1", "cache-0", false, false, false, 2 * SECOND, 2 * SECOND);
         member = new SetMember(engine.core, config, new SetPassword("between-nodes", new Random(1)));
         var memory = new SetMember.MemberDisk(this::store, disk, Runnable::run);
-        member.connect(new SetMember.Ports(memory, replication, _ -> {}, dropped::add, new SavesUnderTest()));
+        member.connect(new SetMember.Ports(memory, replication, _ -> {}, new ClientsUnderTest(), new SavesUnderTest()));
         engine.surroundings.isMember = true;
         engine.surroundings.replicaset = member.control()::run;
         if (isLoaded) {
@@ -90,6 +90,18 @@ final class MemberUnderTest {
         @Override
         public int savedPercent() {
             return 100;
+        }
+    }
+
+    private final class ClientsUnderTest implements SetMember.ClientService {
+        @Override
+        public void dropClients(String error) {
+            dropped.add(error);
+        }
+
+        @Override
+        public void carryClients() {
+            engine.engine.carryClients();
         }
     }
 }

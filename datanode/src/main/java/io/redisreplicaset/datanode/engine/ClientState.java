@@ -1,0 +1,211 @@
+package io.redisreplicaset.datanode.engine;
+
+import io.redisreplicaset.datanode.acl.RuleText;
+import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.Connection;
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.KeyBytes;
+import io.redisreplicaset.datanode.command.Node;
+import io.redisreplicaset.datanode.command.Transaction;
+import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RequestParser;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/// What the protocol remembers of a client, as the bytes in which it goes to the next master: RESP arrays of a field
+/// and its value. Behind the field `multi` come the queued commands. See `config/docs/node-protocol.md`.
+final class ClientState {
+    private final Node node;
+    private final Client client;
+
+    /// Where the history ended when the client left its master.
+    private long leftAtOffset;
+
+    private ClientState(Node node, Client client) {
+        this.node = node;
+        this.client = client;
+    }
+
+    /// @param offset where this node's history ends
+    /// @return empty where it is too large
+    static Optional<byte[]> of(Client client, long offset) {
+        RespWriter out = new RespWriter(256, Connection.MAX_STATE_BYTES);
+        try {
+            writeSettings(out, client, offset);
+            client.subscriptions().channels().forEach(name -> field(out, "channel", name.bytes()));
+            client.subscriptions().patterns().forEach(name -> field(out, "pattern", name.bytes()));
+            client.subscriptions().shardChannels().forEach(name -> field(out, "shard-channel", name.bytes()));
+            Transaction open = client.transaction();
+            if (open != null) {
+                field(out, "multi", open.isBroken() ? "broken" : "open");
+                open.commands().forEach(queued -> out.request(queued.request()));
+            }
+        } catch (RespOverflowException _) {
+            return Optional.empty();
+        }
+        return Optional.of(out.toBytes());
+    }
+
+    private static void writeSettings(RespWriter out, Client client, long offset) {
+        field(out, "offset", offset);
+        if (client.isAuthenticated()) {
+            field(out, "user", RuleText.bytes(client.user().name()));
+        }
+        field(out, "db", client.database());
+        field(out, "protocol", client.protocol());
+        field(out, "name", client.name());
+        field(out, "lib-name", client.libraryName());
+        field(out, "lib-ver", client.libraryVersion());
+        field(out, "reply", word(client.replyMode()));
+        field(out, "no-evict", client.isNoEvict() ? 1 : 0);
+        field(out, "no-touch", client.isNoTouch() ? 1 : 0);
+        field(out, "last-write", client.lastWriteOffset());
+        field(out, "watches", client.watched().areAny() ? 1 : 0);
+    }
+
+    private static String word(Client.ReplyMode mode) {
+        return mode.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static void field(RespWriter out, String name, long value) {
+        field(out, name, Long.toString(value));
+    }
+
+    private static void field(RespWriter out, String name, String value) {
+        field(out, name, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void field(RespWriter out, String name, byte[] value) {
+        out.request(name.getBytes(StandardCharsets.US_ASCII), value);
+    }
+
+    /// Makes a new client the one that `state` tells of, and sends it the messages that it has missed on its way.
+    ///
+    /// @throws ErrorReply it can't be that one here, and has to be closed
+    static void restore(Node node, Client client, byte[] state) {
+        ClientState restored = new ClientState(node, client);
+        RequestParser parser = new RequestParser();
+        parser.limits(state.length, true);
+        try {
+            for (int at = 0; at < state.length; at += parser.consumed()) {
+                if (!parser.parse(state, at, state.length)) {
+                    throw new ErrorReply("ERR its state ends in the middle of a field");
+                }
+                restored.take(parser.request());
+            }
+        } catch (RespProtocolException broken) {
+            throw new ErrorReply("ERR its state is malformed: " + broken.getMessage());
+        }
+        restored.catchUp();
+    }
+
+    private void take(Request line) {
+        Transaction open = client.transaction();
+        if (open != null && line.count() > 0) {
+            // EXEC asks again whether the user may run it.
+            open.queue(commandOf(line), line);
+        } else if (line.count() == 2) {
+            set(line);
+        } else {
+            throw new ErrorReply("ERR its state: wanted a field and a value, got " + line.count() + " words");
+        }
+    }
+
+    private CommandSpec commandOf(Request request) {
+        CommandSpec spec = new CommandLookup(node).find(client, request);
+        if (!spec.takes(request.count())) {
+            throw ErrorReply.wrongArity(spec.name());
+        }
+        return spec.as(node, request);
+    }
+
+    private void set(Request line) {
+        switch (line.text(0)) {
+            case "offset" -> leftAtOffset = number(line, 0, Long.MAX_VALUE - 1);
+            case "user" -> client.loggedIn(user(RuleText.of(line.bytes(1))));
+            case "db" -> client.database((int) number(line, 0, node.keyspace().databaseCount() - 1L));
+            case "protocol" -> client.protocol((int) number(line, 2, 3));
+            case "name" -> client.name(line.text(1));
+            case "lib-name" -> client.libraryName(line.text(1));
+            case "lib-ver" -> client.libraryVersion(line.text(1));
+            case "reply" -> client.replyMode(replyMode(line.text(1)));
+            case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
+            case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);
+            case "last-write" ->
+                client.lastWriteOffset(Math.min(
+                        number(line, 0, Long.MAX_VALUE), node.replication().offset()));
+            case "watches" -> watch(number(line, 0, 1) == 1);
+            case "channel" -> node.pubSub().subscribe(client, channel(line, false));
+            case "pattern" -> node.pubSub().subscribePattern(client, channel(line, true));
+            case "shard-channel" -> node.pubSub().subscribeShard(client, channel(line, false));
+            case "multi" -> beginTransaction(line.is(1, "broken"));
+            // Not skipped, as unknown fields are elsewhere: the client counts on whatever it means.
+            default -> throw new ErrorReply("ERR its state has the unknown field '" + CommandLookup.nameIn(line) + "'");
+        }
+    }
+
+    private static long number(Request line, long least, long most) {
+        if (!line.isLong(1) || line.asLong(1) < least || line.asLong(1) > most) {
+            throw new ErrorReply(
+                    "ERR " + line.text(0) + ": wanted " + least + " to " + most + ", got '" + line.text(1) + "'");
+        }
+        return line.asLong(1);
+    }
+
+    /// The user of the set is none of those that can be found.
+    private User user(String name) {
+        User user = node.access().users().find(name);
+        if (user == null || !user.rules().isOn()) {
+            throw new ErrorReply("WRONGPASS its user is unknown here, or disabled");
+        }
+        return user;
+    }
+
+    private static Client.ReplyMode replyMode(String word) {
+        return Arrays.stream(Client.ReplyMode.values())
+                .filter(mode -> word(mode).equals(word))
+                .findFirst()
+                .orElseThrow(() -> new ErrorReply("ERR reply: wanted on, off, skip-next or skipping, got " + word));
+    }
+
+    /// Nobody has watched the keys on the way. So EXEC fails, and the client tries again as it does after any change.
+    private void watch(boolean hasWatched) {
+        if (hasWatched) {
+            client.watched().touch();
+        }
+    }
+
+    private KeyBytes channel(Request line, boolean isPattern) {
+        byte[] name = line.bytes(1);
+        if (!client.user().rules().opensChannel(name, isPattern)) {
+            throw new ErrorReply("NOPERM its user may not listen to one of its channels here");
+        }
+        return new KeyBytes(name);
+    }
+
+    private void beginTransaction(boolean isBroken) {
+        Transaction open =
+                new Transaction(Transaction.MAX_COMMANDS, node.clients().requestRoom());
+        if (isBroken) {
+            open.breakIt();
+        }
+        client.transaction(open);
+    }
+
+    private void catchUp() {
+        if (client.subscriptions().count() == 0) {
+            return;
+        }
+        if (!node.pubSub().recent().areAllSince(leftAtOffset)) {
+            throw new ErrorReply("ERR it may have missed messages");
+        }
+        node.pubSub().deliverRecent(client);
+    }
+}

@@ -1,0 +1,236 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.Doors.PATIENCE;
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.resp.RespValue;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What goes along with a connection in a planned switchover, and who stays behind. Three switchovers take each way: to
+/// another node, back and on to a third, back and home.
+final class CarriedClientsIT {
+    private static final int NODES = 3;
+
+    private static Doors doors;
+    private static int master;
+    private static long epoch = 1;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        doors = new Doors(
+                folder, NODES, "--replicaset-durability", "quorum", "--replicaset-isolation-timeout", "30000");
+        doors.set.elect(epoch, master);
+    }
+
+    @AfterAll
+    static void end() {
+        doors.close();
+    }
+
+    @BeforeEach
+    void isWholeAndEmpty() {
+        doors.awaitHeartbeats();
+        doors.set.awaitSynced(master);
+        assertThat(tell(master, "FLUSHALL")).isEqualTo("OK");
+    }
+
+    private static String tell(int node, String... words) {
+        try (Wire direct = doors.set.node(node).client()) {
+            return direct.say(words);
+        }
+    }
+
+    private static int next() {
+        return (master + 1) % NODES;
+    }
+
+    private static void switchOver(Runnable whileWritesAreHeld) {
+        doors.holdWrites(master, next());
+        whileWritesAreHeld.run();
+        master = next();
+        doors.set.elect(++epoch, master);
+        doors.set.awaitSynced(master);
+    }
+
+    private static void switchOver() {
+        switchOver(() -> {});
+    }
+
+    private static Wire served(String... first) {
+        Wire client = doors.client(master);
+        assertThat(client.say(first)).doesNotStartWith("-");
+        return client;
+    }
+
+    @Test
+    void user_database_protocol_and_name_go_along() {
+        for (int node = 0; node < NODES; node++) {
+            tell(node, "ACL", "SETUSER", "shop", "on", ">secret", "~cart:*", "+@all");
+        }
+        try (Wire client = served("HELLO", "3", "AUTH", "shop", "secret", "SETNAME", "till")) {
+            client.say("SELECT", "5");
+            for (int round = 1; round <= NODES; round++) {
+                switchOver(() -> client.send("INCR", "cart:1"));
+
+                assertThat(client.readText()).isEqualTo(Integer.toString(round));
+                assertThat(client.say("CLIENT", "INFO")).contains("name=till", "db=5", "user=shop", "resp=3");
+                assertThat(client.say("GET", "order:1")).startsWith("-NOPERM");
+                assertThat(client.say("REPLICASET", "STATUS")).startsWith("-NOPERM");
+            }
+        }
+    }
+
+    @Test
+    void a_reply_that_was_to_be_skipped_is_skipped_by_the_next_master() {
+        try (Wire client = served("PING")) {
+            for (int round = 1; round <= NODES; round++) {
+                switchOver(() -> client.sendText("CLIENT REPLY SKIP\r\nINCR n\r\nINCR n\r\n"));
+
+                assertThat(client.readText()).isEqualTo(Integer.toString(2 * round));
+            }
+        }
+    }
+
+    @Test
+    void a_large_request_that_is_held_and_one_that_is_half_sent_arrive_whole() {
+        String half = "x".repeat(400_000);
+        try (Wire client = served("PING")) {
+            for (int round = 1; round <= NODES; round++) {
+                switchOver(() -> client.send("SET", "k", half + half + half)
+                        .sendText("*3\r\n$6\r\nAPPEND\r\n$1\r\nk\r\n$800000\r\n" + half));
+                client.sendText(half + "\r\n");
+
+                assertThat(client.readText()).isEqualTo("OK");
+                assertThat(client.readText()).isEqualTo("2000000");
+            }
+            client.sendText("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$800000\r\n" + half);
+            switchOver();
+            assertThat(client.sendText(half + "\r\n").readText()).isEqualTo("OK");
+            assertThat(client.say("GET", "k")).isEqualTo(half + half);
+        }
+    }
+
+    @Test
+    void a_transaction_goes_on_and_one_that_watches_is_to_be_tried_again() {
+        try (Wire plain = served("MULTI");
+                Wire watching = served("WATCH", "n")) {
+            for (int round = 1; round <= NODES; round++) {
+                assertThat(plain.say("INCR", "n")).isEqualTo("QUEUED");
+                switchOver();
+            }
+            watching.say("MULTI");
+            watching.say("SET", "n", "lost");
+
+            assertThat(watching.call("EXEC")).isInstanceOf(RespValue.Absent.class);
+            assertThat(plain.say("EXEC")).isEqualTo("[1, 2, 3]");
+        }
+    }
+
+    @Test
+    void a_worker_goes_on_waiting_for_its_job() {
+        try (Wire worker = served("PING")) {
+            worker.send("BLPOP", "jobs", "0");
+            await(() -> tell(master, "INFO", "clients").contains("blocked_clients:1"));
+            for (int round = 1; round <= NODES; round++) {
+                switchOver();
+            }
+
+            tell(master, "RPUSH", "jobs", "first");
+
+            assertThat(worker.readText()).contains("first");
+        }
+    }
+
+    @Test
+    void a_subscriber_gets_what_was_published_before_it_arrived() {
+        Member from = doors.set.node(master);
+        try (Wire subscriber = served("PSUBSCRIBE", "news.*")) {
+            doors.holdWrites(master, next());
+            // The old master hears of the new one only when it is told to follow.
+            from.peers(List.of());
+            master = next();
+            Member to = doors.set.node(master);
+            epoch++;
+            doors.set.all().forEach(each -> each.fence(epoch, MemberSet.COORDINATOR));
+            to.promote(epoch, MemberSet.COORDINATOR, doors.set.majority(), doors.set.voters());
+            doors.set.node(next()).follow(epoch, to);
+            String listeners = tell(master, "PUBLISH", "news.today", "early");
+
+            from.follow(epoch, to);
+
+            assertThat(listeners).isEqualTo("0");
+            assertThat(subscriber.readText()).contains("news.today", "early");
+        } finally {
+            doors.set.introduce();
+        }
+    }
+
+    @Test
+    void who_asked_for_a_node_or_counts_on_it_is_closed() {
+        tell(master, "ACL", "SETUSER", "local", "on", "nopass", "+@all");
+        try (Wire ofNode = doors.set.node(master).client();
+                Wire tracking = served("CLIENT", "TRACKING", "ON");
+                Wire unknown = served("AUTH", "local", "any")) {
+            ofNode.say("PING");
+
+            switchOver();
+
+            assertThat(unknown.readText()).startsWith("-READONLY").contains("its user is unknown here");
+            assertThat(List.of(ofNode, tracking, unknown)).allMatch(client -> client.isClosedWithin(PATIENCE));
+        }
+    }
+
+    @Test
+    void a_write_that_no_quorum_has_is_never_answered_with_ok() {
+        try (Wire client = served("PING")) {
+            List<Integer> replicas = List.of(next(), (master + 2) % NODES);
+            replicas.forEach(node -> tell(node, "CLIENT", "PAUSE", "60000", "WRITE"));
+            long before = doors.set.node(master).number("offset");
+            client.send("SET", "k", "v");
+            await(() -> doors.set.node(master).number("offset") > before);
+
+            doors.set.node(master).pause(60_000);
+            doors.set.elect(++epoch, master);
+            replicas.forEach(node -> tell(node, "CLIENT", "UNPAUSE"));
+
+            assertThat(client.everythingWithin(PATIENCE)).doesNotContain("+OK").endsWith("(closed)");
+        }
+    }
+
+    @Test
+    void only_a_node_of_the_set_vouches_and_never_for_the_user_of_the_set() {
+        String state = "*2\r\n$4\r\nuser\r\n$10\r\nreplicaset\r\n";
+        String[] carry = {"REPLICASET", "CARRY", MemberSet.SET_ID, Long.toString(epoch), "plain", state};
+        try (Wire ordinary = doors.client(next());
+                Wire node = doors.set.node(master).coordinator()) {
+            assertThat(ordinary.say(carry)).startsWith("-NOPERM");
+
+            assertThat(node.send(carry).everythingWithin(PATIENCE))
+                    .contains("its user is unknown here")
+                    .endsWith("(closed)");
+        }
+    }
+
+    @Test
+    void a_client_is_told_after_a_while_that_no_master_has_come_and_its_write_never_runs() {
+        try (Wire client = served("PING")) {
+            doors.holdWrites(master, next());
+            client.send("SET", "k", "v");
+
+            doors.set.node(master).fence(++epoch, MemberSet.COORDINATOR);
+
+            assertThat(client.readText()).startsWith("-MASTERDOWN");
+            assertThat(client.isClosedWithin(PATIENCE)).isTrue();
+        }
+        doors.set.elect(epoch, master);
+        assertThat(tell(master, "EXISTS", "k")).isEqualTo("0");
+    }
+}

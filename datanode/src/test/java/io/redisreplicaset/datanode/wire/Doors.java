@@ -1,0 +1,73 @@
+package io.redisreplicaset.datanode.wire;
+
+import io.redisreplicaset.datanode.persistence.PeerServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.awaitility.Awaitility;
+import redis.clients.jedis.Jedis;
+
+/// A set whose nodes each have a port that means "the master".
+final class Doors implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    final MemberSet set;
+    final List<Integer> ports = new ArrayList<>();
+
+    Doors(Path folder, int nodes, String... directives) throws IOException {
+        set = MemberSet.start(folder, 0);
+        for (int i = 0; i < nodes; i++) {
+            ports.add(PeerServer.freePort());
+            List<String> all = new ArrayList<>(Arrays.asList(directives));
+            all.addAll(List.of("--replicaset-master-port", Integer.toString(ports.getLast())));
+            set.add(folder, all.toArray(String[]::new));
+        }
+    }
+
+    Wire client(int node) {
+        return new Wire(ports.get(node));
+    }
+
+    Jedis jedis(int node) {
+        return new Jedis("127.0.0.1", ports.get(node), (int) PATIENCE.toMillis());
+    }
+
+    int passing(int node) {
+        try (Wire direct = set.node(node).client()) {
+            return direct.say("INFO", "replicaset")
+                    .lines()
+                    .filter(line -> line.startsWith("clients_on_their_way_to_the_master:"))
+                    .mapToInt(line -> Integer.parseInt(line.substring(line.indexOf(':') + 1)))
+                    .sum();
+        }
+    }
+
+    /// Until each node has heard all others, and could take writes as their master.
+    void awaitHeartbeats() {
+        SentinelClients.await(() -> set.all().stream()
+                .flatMap(each -> each.status().rows("peers").stream())
+                .allMatch(peer -> peer.get(3).equals("1")));
+    }
+
+    /// The first steps of a planned switchover: writes are held, and the target has all that were not.
+    void holdWrites(int master, int target) {
+        set.node(master).pause(60_000);
+        Awaitility.await("the target has what the master has")
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> {
+                    Status status = set.node(master).status();
+                    return set.node(target).number("offset") == status.number("offset")
+                            && status.number("committedOffset") == status.number("offset");
+                });
+    }
+
+    @Override
+    public void close() {
+        set.close();
+    }
+}

@@ -1,0 +1,212 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.Doors.PATIENCE;
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisFuture;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.lettuce.core.internal.HostAndPort;
+import io.lettuce.core.protocol.ProtocolVersion;
+import io.lettuce.core.pubsub.RedisPubSubAdapter;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.MappingSocketAddressResolver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPool;
+import redis.clients.jedis.Transaction;
+
+/// Applications with the libraries that they have, and no retries of their own, while the master changes as planned.
+@SuppressWarnings("deprecation") // JedisPool is what applications have
+final class UnnoticedSwitchoverIT {
+    private static final int SWITCHOVERS = 10;
+    private static final int PIPELINE = 16;
+
+    private final ClientResources resources = ClientResources.builder()
+            .socketAddressResolver(MappingSocketAddressResolver.create(this::behindTheService))
+            .build();
+    private final RedisClient lettuce = RedisClient.create(resources, RedisURI.create("service", 6379));
+    private final List<JedisPool> pools = new ArrayList<>();
+
+    @TempDir
+    Path folder = Path.of("");
+
+    /// The port that new connections are led to.
+    private volatile int service;
+
+    private HostAndPort behindTheService(HostAndPort asked) {
+        return HostAndPort.of("127.0.0.1", service);
+    }
+
+    @AfterEach
+    void end() {
+        pools.forEach(JedisPool::close);
+        lettuce.shutdown(0, 0, TimeUnit.SECONDS);
+        resources.shutdown(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    private Doors set(String... more) throws IOException {
+        // A busy machine keeps heartbeats and acks waiting: no write is to be refused for that.
+        Stream<String> patient = Stream.of(
+                "--replicaset-durability=quorum",
+                "--replicaset-isolation-timeout=30000",
+                "--replicaset-quorum-timeout=30000");
+        String[] directives = Stream.concat(patient.flatMap(each -> Stream.of(each.split("=", -1))), Stream.of(more))
+                .toArray(String[]::new);
+        Doors doors = new Doors(folder, 3, directives);
+        doors.awaitHeartbeats();
+        doors.set.elect(1, 0);
+        doors.set.awaitSynced(0);
+        service = doors.ports.getFirst();
+        return doors;
+    }
+
+    private JedisPool pool(GenericObjectPoolConfig<Jedis> config) {
+        pools.add(new JedisPool(
+                config,
+                new redis.clients.jedis.HostAndPort("service", 6379),
+                DefaultJedisClientConfig.builder()
+                        .hostAndPortMapper(_ -> new redis.clients.jedis.HostAndPort("127.0.0.1", service))
+                        .timeoutMillis((int) PATIENCE.toMillis())
+                        .database(2)
+                        .build()));
+        return pools.getLast();
+    }
+
+    private static Counting incrementing(String name, JedisPool pool) {
+        return new Counting(name, () -> {
+            try (Jedis jedis = pool.getResource()) {
+                return new long[] {jedis.incr(name)};
+            }
+        });
+    }
+
+    private static Counting transacting(String name, JedisPool pool) {
+        return new Counting(name, () -> {
+            try (Jedis jedis = pool.getResource();
+                    Transaction both = jedis.multi()) {
+                both.incr(name);
+                both.incr(name);
+                return both.exec().stream().mapToLong(Long.class::cast).toArray();
+            }
+        });
+    }
+
+    private Counting pipelining(String name) {
+        RedisAsyncCommands<String, String> commands = lettuce.connect().async();
+        return new Counting(name, () -> {
+            List<RedisFuture<Long>> replies =
+                    Stream.generate(() -> commands.incr(name)).limit(PIPELINE).toList();
+            return replies.stream()
+                    .mapToLong(reply -> reply.toCompletableFuture().join())
+                    .toArray();
+        });
+    }
+
+    private static Counting publishing(JedisPool pool) {
+        AtomicLong number = new AtomicLong();
+        return new Counting("Jedis pool, PUBLISH", () -> {
+            try (Jedis jedis = pool.getResource()) {
+                jedis.publish("numbers", Long.toString(number.incrementAndGet()));
+                return new long[] {number.get()};
+            }
+        });
+    }
+
+    private Queue<Long> subscribe() {
+        Queue<Long> heard = new ConcurrentLinkedQueue<>();
+        StatefulRedisPubSubConnection<String, String> subscriber = lettuce.connectPubSub();
+        subscriber.addListener(new RedisPubSubAdapter<>() {
+            @Override
+            public void message(String channel, String message) {
+                heard.add(Long.parseLong(message));
+            }
+        });
+        subscriber.sync().subscribe("numbers");
+        return heard;
+    }
+
+    @Test
+    void nobody_notices_ten_switchovers() throws IOException, InterruptedException {
+        lettuce.setOptions(ClientOptions.builder()
+                .protocolVersion(ProtocolVersion.RESP3)
+                .autoReconnect(false)
+                .build());
+        GenericObjectPoolConfig<Jedis> keepsNone = new GenericObjectPoolConfig<>();
+        keepsNone.setMaxIdle(0);
+        try (Doors doors = set()) {
+            JedisPool pool = pool(new GenericObjectPoolConfig<>());
+            pool.addObjects(3);
+            Queue<Long> heard = subscribe();
+            List<Counting> all = List.of(
+                    publishing(pool),
+                    incrementing("Jedis pool, INCR", pool),
+                    transacting("Jedis pool, MULTI", pool),
+                    incrementing("Jedis, a connection for each INCR", pool(keepsNone)),
+                    pipelining("Lettuce, RESP3, pipelined"));
+            for (int round = 0; round < SWITCHOVERS; round++) {
+                int target = (round + 1) % 3;
+                service = doors.ports.get(target);
+                all.forEach(Counting::awaitProgress);
+                doors.holdWrites(round % 3, target);
+                doors.set.elect(round + 2, target);
+                doors.set.awaitSynced(target);
+            }
+            all.forEach(Counting::awaitProgress);
+            for (Counting each : all) {
+                each.stop(0);
+            }
+
+            long published = all.getFirst().count();
+            await(() -> heard.contains(published));
+            assertThat(List.copyOf(heard))
+                    .isEqualTo(LongStream.rangeClosed(1, published).boxed().toList());
+            assertThat(doors.passing(2)).as("no way has grown by a node").isZero();
+        }
+    }
+
+    /// Its connections end with it. Who is told of that has not lost a write, and who asks again doubles none.
+    @Test
+    void the_end_of_the_old_master_costs_a_pool_one_error_and_none_if_it_tests()
+            throws IOException, InterruptedException {
+        GenericObjectPoolConfig<Jedis> testing = new GenericObjectPoolConfig<>();
+        testing.setTestOnBorrow(true);
+        try (Doors doors = set("--io-threads", "2", "--shutdown-timeout", "60")) {
+            Counting plain = incrementing("end of the node, Jedis pool", pool(new GenericObjectPoolConfig<>()));
+            Counting tested = incrementing("end of the node, Jedis pool with testOnBorrow", pool(testing));
+            Counting resending = pipelining("end of the node, Lettuce");
+            List.of(plain, tested, resending).forEach(Counting::awaitProgress);
+            Member leaving = doors.set.node(0);
+            service = doors.ports.get(1);
+
+            ProcessSignal.send(leaving.process().pid(), "TERM");
+            leaving.await("shuttingDown", "1");
+            doors.holdWrites(0, 1);
+            doors.set.relieve(leaving, 2, 1);
+            leaving.process().awaitExit();
+
+            List.of(plain, tested, resending).forEach(Counting::awaitProgress);
+            plain.stop(1);
+            tested.stop(0);
+            resending.stop(0);
+        }
+    }
+}
