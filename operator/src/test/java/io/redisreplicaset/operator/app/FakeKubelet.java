@@ -93,6 +93,7 @@ final class FakeKubelet implements AutoCloseable {
                 containers.put(uid, made);
                 Thread.ofVirtual().name("probe-" + pod.getMetadata().getName()).start(made::probe);
             } else {
+                container.tls.follow(pod);
                 container.look();
             }
         } catch (IOException e) {
@@ -129,6 +130,7 @@ final class FakeKubelet implements AutoCloseable {
         private final Pod pod;
         private final String address;
         private final Path disk;
+        private final TlsVolume tls;
         private volatile Process process;
         private int restarts;
         private String told = "";
@@ -150,6 +152,8 @@ final class FakeKubelet implements AutoCloseable {
                         earlier.process.destroy();
                         earlier.process.onExit().join();
                     });
+            this.tls = new TlsVolume(client, disk.resolve("tls"));
+            tls.follow(pod);
             this.process = start();
         }
 
@@ -167,6 +171,7 @@ final class FakeKubelet implements AutoCloseable {
             command.set(
                     command.indexOf("--replicaset-profile-copy") + 1,
                     disk.resolve("copy").toString());
+            command.replaceAll(tls::outside);
             command.addAll(List.of("--bind", address, "--admin-bind", address));
             // No Sentinel port: Debian's redis-sentinel may hold 26379 on every address of this machine.
             command.addAll(List.of("--replicaset-sentinel-port", "0"));

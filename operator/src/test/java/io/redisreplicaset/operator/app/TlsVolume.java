@@ -1,0 +1,51 @@
+package io.redisreplicaset.operator.app;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Optional;
+
+/// The certificates of one pod of the [FakeKubelet], as files. Like a kubelet it renews them when the pod has changed.
+final class TlsVolume {
+    private static final String MOUNT = "/etc/rrs-tls";
+
+    private final KubernetesClient client;
+    private final Path folder;
+    private String podVersion = "";
+
+    TlsVolume(KubernetesClient client, Path folder) {
+        this.client = client;
+        this.folder = folder;
+    }
+
+    /// An argument of the container, for a process that has no mounts.
+    String outside(String argument) {
+        return argument.replace(MOUNT, folder.toString());
+    }
+
+    void follow(Pod pod) throws IOException {
+        Optional<Volume> volume = pod.getSpec().getVolumes().stream()
+                .filter(each -> each.getName().equals("tls"))
+                .findFirst();
+        if (volume.isEmpty() || podVersion.equals(pod.getMetadata().getResourceVersion())) {
+            return;
+        }
+        Secret secret = client.secrets()
+                .inNamespace(pod.getMetadata().getNamespace())
+                .withName(volume.get().getSecret().getSecretName())
+                .require();
+        Files.createDirectories(folder);
+        for (Map.Entry<String, String> file : TlsSecret.files(secret).entrySet()) {
+            Path next = Files.writeString(folder.resolve("next"), file.getValue());
+            Files.move(next, folder.resolve(file.getKey()), StandardCopyOption.ATOMIC_MOVE);
+        }
+        podVersion = pod.getMetadata().getResourceVersion();
+    }
+}
