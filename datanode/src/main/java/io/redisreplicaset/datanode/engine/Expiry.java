@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// and waits for its master's word, so that both hold the same data at the same offset. The same holds for the fields
 /// of a hash, of which many may be over at once: some go each time, and nobody sees the others.
 ///
-/// A writable replica sweeps too, for the keys that its own clients have written: [StoredKey#expiresLocally].
+/// A writable replica sweeps too, for the keys and hashes that its own clients have written:
+/// [StoredKey#expiresLocally].
 final class Expiry implements KeyLookup, InfoSource {
     /// Keys that one round of the sweep looks at in one database, in a row and at random.
     private static final int KEYS_A_ROUND = 20;
@@ -39,6 +40,14 @@ final class Expiry implements KeyLookup, InfoSource {
 
     /// Time that one sweep may take, for each step of `active-expire-effort`.
     private static final long SWEEP_NANOS = 1_000_000;
+
+    /// Why a command looks a key up.
+    private enum Lookup {
+        READ,
+        /// What SORT writes may rest on fields of any hash. A replica finds there what its master does: no more.
+        SOURCE_OF_WRITE,
+        WRITE
+    }
 
     private final Settings settings;
     private final Keyspace keyspace;
@@ -83,7 +92,7 @@ final class Expiry implements KeyLookup, InfoSource {
 
     @Override
     public @Nullable StoredKey read(Invocation in, byte[] key, int offset, int length) {
-        StoredKey found = living(in, in.database().find(key, offset, length), FIELDS_A_LOOKUP);
+        StoredKey found = living(in, in.database().find(key, offset, length), Lookup.READ);
         if (found == null) {
             stats.keyspaceMisses++;
             if (events.isWanted(KeyspaceEvents.KEY_MISS)) {
@@ -99,22 +108,13 @@ final class Expiry implements KeyLookup, InfoSource {
 
     @Override
     public @Nullable StoredKey peek(Invocation in, byte[] key, int offset, int length) {
-        // What SORT writes may rest on fields of any hash. A replica finds there what its master does: no more.
-        int mostFields = in.spec().has(CommandFlag.WRITE) ? Integer.MAX_VALUE : FIELDS_A_LOOKUP;
-        return living(in, in.database().find(key, offset, length), mostFields);
+        Lookup lookup = in.spec().has(CommandFlag.WRITE) ? Lookup.SOURCE_OF_WRITE : Lookup.READ;
+        return living(in, in.database().find(key, offset, length), lookup);
     }
 
     @Override
     public @Nullable StoredKey write(Invocation in, byte[] key, int offset, int length) {
-        StoredKey found = in.database().find(key, offset, length);
-        boolean isOver =
-                found != null && found.isExpired(in.nowMillis()) && !in.client().isUpstream();
-        if (found != null && isOver && leavesData.getAsBoolean()) {
-            // What a writable replica's client writes begins anew, and does not inherit the end of what was there.
-            delete(in.database(), found);
-            return null;
-        }
-        return living(in, found, FIELDS_A_LOOKUP);
+        return living(in, in.database().find(key, offset, length), Lookup.WRITE);
     }
 
     /// A client of a writable replica has changed data: no master will delete these keys when their time is over.
@@ -127,37 +127,42 @@ final class Expiry implements KeyLookup, InfoSource {
         }
     }
 
-    private @Nullable StoredKey living(Invocation in, @Nullable StoredKey found, int mostFields) {
+    private @Nullable StoredKey living(Invocation in, @Nullable StoredKey found, Lookup lookup) {
         if (found == null || in.client().isUpstream()) {
             return found;
         }
         if (found.hasExpiry() && found.isExpired(in.nowMillis())) {
-            if (deletesFor(in)) {
+            if (deletesFor(in, lookup)) {
                 delete(in.database(), found);
             }
             return null;
         }
-        return found.hasFieldTimes() && !hasLivingFields(in, found, mostFields) ? null : found;
+        return found.hasFieldTimes() && !hasLivingFields(in, found, lookup) ? null : found;
     }
 
-    /// A write that replicas or the append-only file will repeat deletes what is over, also on a writable replica, and
-    /// where writes have closed in the middle of a script: whoever repeats it would find what was only hidden here.
-    /// A read leaves a key to the sweep where its request has gathered enough.
-    private boolean deletesFor(Invocation in) {
+    /// What is written begins anew, and does not inherit the end of what was there: also on a writable replica. A
+    /// write that replicas or the append-only file will repeat deletes what it only reads too, also where writes
+    /// have closed in the middle of a script: whoever repeats it would find what was only hidden here. A read
+    /// leaves a key to the sweep where its request has gathered enough.
+    private boolean deletesFor(Invocation in, Lookup lookup) {
         if (in.spec().has(CommandFlag.WRITE)) {
-            return !leavesData.getAsBoolean() || propagation.isOpen() || journal.takesChanges();
+            return lookup == Lookup.WRITE
+                    || !leavesData.getAsBoolean()
+                    || propagation.isOpen()
+                    || journal.takesChanges();
         }
         return !leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0;
     }
 
     /// A hash whose fields are all over is none.
-    private boolean hasLivingFields(Invocation in, StoredKey key, int mostFields) {
+    private boolean hasLivingFields(Invocation in, StoredKey key, Lookup lookup) {
         HashValue hash = hash(in.database(), key, in.nowMillis());
         if (hash.firstTime() >= in.nowMillis()) {
             return true;
         }
         boolean isLiving = hash.seen() > 0;
-        if (deletesFor(in)) {
+        if (deletesFor(in, lookup)) {
+            int mostFields = lookup == Lookup.SOURCE_OF_WRITE ? Integer.MAX_VALUE : FIELDS_A_LOOKUP;
             stats.expiredFields += deletions.expiredFields(in.database(), key, hash, mostFields);
         }
         return isLiving;
@@ -194,8 +199,7 @@ final class Expiry implements KeyLookup, InfoSource {
         long nowMillis = clock.unixMillis();
         for (int i = 0; i < keyspace.databaseCount(); i++) {
             Database database = keyspace.database(sweepDatabase);
-            while ((isLocal ? sweepLocalKeys(database, nowMillis) : sweepRound(database, nowMillis))
-                    > EXPIRED_TO_GO_ON) {
+            while (sweepRound(database, nowMillis, isLocal) > EXPIRED_TO_GO_ON) {
                 if (clock.nanos() > deadline) {
                     return true;
                 }
@@ -205,32 +209,38 @@ final class Expiry implements KeyLookup, InfoSource {
         return false;
     }
 
-    private int sweepLocalKeys(Database database, long nowMillis) {
-        return database.locallyExpiringSize() == 0
-                ? 0
-                : sweepKeys(database, key -> key.expiresLocally() && key.isExpired(nowMillis));
+    private int sweepRound(Database database, long nowMillis, boolean isLocal) {
+        if (isLocal && database.locallyExpiringSize() == 0) {
+            return 0;
+        }
+        Predicate<StoredKey> isOurs = key -> !isLocal || key.expiresLocally();
+        return sweepRound(
+                        database.expiring(),
+                        sweepPlaces,
+                        database.index(),
+                        isOurs.and(key -> sweepKey(database, key, nowMillis)))
+                + sweepRound(
+                        database.expiringHashes(),
+                        sweepHashPlaces,
+                        database.index(),
+                        isOurs.and(key -> sweepFields(database, key, nowMillis)));
     }
 
-    private int sweepKeys(Database database, Predicate<StoredKey> isDue) {
-        return sweepRound(database.expiring(), sweepPlaces, database.index(), key -> {
-            boolean goes = isDue.test(key);
-            if (goes) {
-                delete(database, key);
-            }
-            return goes;
-        });
+    private boolean sweepKey(Database database, StoredKey key, long nowMillis) {
+        boolean isOver = key.isExpired(nowMillis);
+        if (isOver) {
+            delete(database, key);
+        }
+        return isOver;
     }
 
-    private int sweepRound(Database database, long nowMillis) {
-        return sweepKeys(database, key -> key.isExpired(nowMillis))
-                + sweepRound(database.expiringHashes(), sweepHashPlaces, database.index(), key -> {
-                    HashValue hash = hash(database, key, nowMillis);
-                    boolean isOver = hash.firstTime() < nowMillis;
-                    if (isOver) {
-                        stats.expiredFields += deletions.expiredFields(database, key, hash, FIELDS_AT_ONCE);
-                    }
-                    return isOver;
-                });
+    private boolean sweepFields(Database database, StoredKey key, long nowMillis) {
+        HashValue hash = hash(database, key, nowMillis);
+        boolean isOver = hash.firstTime() < nowMillis;
+        if (isOver) {
+            stats.expiredFields += deletions.expiredFields(database, key, hash, FIELDS_AT_ONCE);
+        }
+        return isOver;
     }
 
     /// Looks at some keys in a row, so that none is left out for ever, and at as many drawn at random: keys that were

@@ -71,7 +71,7 @@ public final class Database {
         return expiring.size();
     }
 
-    /// Those of them that [StoredKey#expiresLocally].
+    /// The keys of which [StoredKey#expiresLocally] holds.
     public int locallyExpiringSize() {
         return locallyExpiring;
     }
@@ -229,6 +229,9 @@ public final class Database {
         records.holds(key, encoding, root);
         if (!hadFieldTimes) {
             placeHash(key);
+        } else if (key.expiresLocally() && !key.hasTimes()) {
+            records.expireLocally(key, false);
+            locallyExpiring--;
         }
     }
 
@@ -283,8 +286,8 @@ public final class Database {
     private StoredKey add(StoredKey key) {
         if (key.hasExpiry()) {
             expiring.add(key.record());
-            locallyExpiring += key.expiresLocally() ? 1 : 0;
         }
+        locallyExpiring += key.expiresLocally() ? 1 : 0;
         table.add(key.hash(hashing), key.record());
         return key;
     }
@@ -338,8 +341,8 @@ public final class Database {
         table.remove(hash, table.slotOf(hash, key.record()));
         if (key.hasExpiry()) {
             expiring.remove(expiring.placeOf(key.record()));
-            locallyExpiring -= key.expiresLocally() ? 1 : 0;
         }
+        locallyExpiring -= key.expiresLocally() ? 1 : 0;
         if (key.hasFieldTimes()) {
             expiringHashes.remove(expiringHashes.placeOf(key.record()));
         }
@@ -355,10 +358,10 @@ public final class Database {
         }
     }
 
-    /// From now on the key [StoredKey#expiresLocally], if it has an expiry time.
+    /// From now on the key [StoredKey#expiresLocally], if it or a field of it has an expiry time.
     public void expireLocally(StoredKey key) {
-        if (key.hasExpiry() && !key.expiresLocally()) {
-            records.expireLocally(key);
+        if (key.hasTimes() && !key.expiresLocally()) {
+            records.expireLocally(key, true);
             locallyExpiring++;
         }
     }

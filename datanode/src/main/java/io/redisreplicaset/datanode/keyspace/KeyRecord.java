@@ -32,7 +32,7 @@ final class KeyRecord implements KeyLayout {
     static final int IS_APART = 0x20;
     static final int HAS_LONG_KEY = 0x40;
 
-    /// Only together with an expiry time: see [StoredKey#expiresLocally].
+    /// Only while the key or a field of it has an expiry time: see [StoredKey#expiresLocally].
     static final int EXPIRES_LOCALLY = 0x80;
 
     private static final int CLOCK_SHIFT = 8;

@@ -183,8 +183,8 @@ final class Records implements KeySample.Notes {
         setHeader(key, KeyRecord.withClock(key.header(), clock));
     }
 
-    void expireLocally(StoredKey key) {
-        setHeader(key, key.header() | KeyRecord.EXPIRES_LOCALLY);
+    void expireLocally(StoredKey key, boolean does) {
+        setHeader(key, (key.header() & ~KeyRecord.EXPIRES_LOCALLY) | (does ? KeyRecord.EXPIRES_LOCALLY : 0));
     }
 
     private void setHeader(StoredKey key, long header) {

@@ -112,9 +112,13 @@ public final class StoredKey {
     }
 
     /// Whether a client of a writable replica has written the key, so that no master will delete it when its time is
-    /// over. That holds for as long as the key has an expiry time.
+    /// over. That holds for as long as the key or a field of it has an expiry time.
     public boolean expiresLocally() {
         return (header & KeyRecord.EXPIRES_LOCALLY) != 0;
+    }
+
+    boolean hasTimes() {
+        return hasExpiry() || hasFieldTimes();
     }
 
     /// What the eviction policy in force has noted about the key's use: 24 bits.

@@ -41,6 +41,51 @@ final class OwnKeysTest {
     }
 
     @Test
+    void the_sweep_deletes_their_fields_too_and_leaves_those_of_the_master() {
+        node.fromUpstream("HSETEX", "theirs", "PX", "100", "FIELDS", "1", "f", "v");
+        client.send("HSET own stays v goes v");
+        client.send("HPEXPIRE own 100 FIELDS 1 goes");
+        assertThat(tracked()).isEqualTo("1");
+
+        node.pass(101);
+
+        assertThat(node.core.stats().expiredFields).isOne();
+        assertThat(node.stored(0)).isEqualTo(2);
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PING", "MOVE own 1", "COPY own copy DB 1", "RENAME own other", "PEXPIRE own 9000"})
+    void a_hash_goes_with_its_last_field_wherever_it_is(String request) {
+        client.send("HSETEX own PX 100 FIELDS 1 f v");
+        client.send(request);
+
+        node.pass(101);
+
+        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HPERSIST own FIELDS 1 f", "HSET own f w", "HDEL own f", "SET own v", "DEL own"})
+    void a_hash_of_which_nothing_expires_any_more_is_not_counted(String request) {
+        client.send("HSETEX own PX 100 FIELDS 1 f v");
+
+        client.send(request);
+
+        assertThat(tracked()).isEqualTo("0");
+    }
+
+    @Test
+    void a_write_does_not_inherit_the_end_of_a_key_of_the_master() {
+        node.fromUpstream("SET", "theirs", "5", "PX", "100");
+        node.pass(101);
+
+        assertThat(client.send("INCR theirs")).isEqualTo(":1");
+        assertThat(client.send("TTL theirs")).isEqualTo(":-1");
+    }
+
+    @Test
     void many_go_in_one_sweep() {
         for (int i = 0; i < 1000; i++) {
             client.send("SET", "k" + i, "v", "PX", "100");
