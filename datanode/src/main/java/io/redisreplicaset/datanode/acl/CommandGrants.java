@@ -11,40 +11,44 @@ import org.jspecify.annotations.Nullable;
 
 /// Which commands may be run.
 final class CommandGrants {
-    /// By number; the last is [KnownCommands#OF_THE_FUTURE].
+    private final KnownCommands known;
+
+    /// By number; the last is [KnownCommands#ofTheFuture].
     private final BitSet granted;
 
     /// First arguments with which a command may be run that may not be run else, as `select|0`.
     private final Map<Integer, Set<String>> firstArguments = new TreeMap<>();
 
-    CommandGrants() {
+    CommandGrants(KnownCommands known) {
+        this.known = known;
         granted = new BitSet();
     }
 
     CommandGrants(CommandGrants other) {
+        known = other.known;
         granted = (BitSet) other.granted.clone();
         other.firstArguments.forEach((number, words) -> firstArguments.put(number, new LinkedHashSet<>(words)));
     }
 
     void allCommands(boolean value) {
-        granted.set(0, KnownCommands.OF_THE_FUTURE.number() + 1, value);
+        granted.set(0, known.ofTheFuture().number() + 1, value);
         firstArguments.clear();
     }
 
     /// A command stands for its subcommands, too.
     void command(KnownCommand command, boolean value) {
-        change(KnownCommands.withSubcommands(command), value);
+        change(known.withSubcommands(command), value);
         firstArguments.remove(command.number());
     }
 
     void category(Category category, boolean value) {
-        BitSet members = KnownCommands.membersOf(category);
+        BitSet members = known.membersOf(category);
         members.stream().forEach(number -> {
             firstArguments.remove(number);
         });
-        for (KnownCommand command : KnownCommands.all()) {
+        for (KnownCommand command : known.all()) {
             if (members.get(command.number())) {
-                change(KnownCommands.withSubcommands(command), value);
+                change(known.withSubcommands(command), value);
             }
         }
     }
@@ -65,7 +69,7 @@ final class CommandGrants {
     }
 
     boolean hasAll() {
-        return granted.cardinality() == KnownCommands.OF_THE_FUTURE.number() + 1;
+        return granted.cardinality() == known.ofTheFuture().number() + 1;
     }
 
     boolean allow(KnownCommand command, Request request) {
@@ -81,8 +85,8 @@ final class CommandGrants {
     /// Rules that lead here from nothing: all commands or none, then categories as long as one fits more than it
     /// spoils, then single commands.
     String rules() {
-        boolean adds = !granted.get(KnownCommands.OF_THE_FUTURE.number());
-        CommandGrants made = new CommandGrants();
+        boolean adds = !granted.get(known.ofTheFuture().number());
+        CommandGrants made = new CommandGrants(known);
         made.allCommands(!adds);
         StringBuilder rules = new StringBuilder(adds ? "-@all" : "+@all");
         CommandGrants open = new CommandGrants(this);
@@ -93,7 +97,7 @@ final class CommandGrants {
             open.category(next, !adds);
             rules.append(adds ? " +@" : " -@").append(next.word());
         }
-        for (KnownCommand command : KnownCommands.all()) {
+        for (KnownCommand command : known.all()) {
             boolean isGranted = granted.get(command.number());
             if (isGranted != made.granted.get(command.number())) {
                 made.command(command, isGranted);
@@ -117,7 +121,7 @@ final class CommandGrants {
         int leastWrong = Integer.MAX_VALUE;
         int mostRight = 0;
         for (Category category : unused) {
-            BitSet members = (BitSet) KnownCommands.membersOf(category).clone();
+            BitSet members = (BitSet) known.membersOf(category).clone();
             int all = members.cardinality();
             members.and(granted);
             int right = adds ? members.cardinality() : all - members.cardinality();

@@ -30,6 +30,7 @@ public final class Rules {
         }
     }
 
+    private final KnownCommands known;
     private final boolean opensChannelsFirst;
     private boolean isOn;
     private boolean needsNoPassword;
@@ -44,12 +45,14 @@ public final class Rules {
     /// Nothing is allowed.
     ///
     /// @param opensChannelsFirst but all channels, as `acl-pubsub-default` may want it
-    Rules(boolean opensChannelsFirst) {
+    Rules(KnownCommands known, boolean opensChannelsFirst) {
+        this.known = known;
         this.opensChannelsFirst = opensChannelsFirst;
-        selectors.add(new Selector(opensChannelsFirst));
+        selectors.add(new Selector(known, opensChannelsFirst));
     }
 
     Rules(Rules other, boolean opensChannelsFirst) {
+        known = other.known;
         this.opensChannelsFirst = opensChannelsFirst;
         isOn = other.isOn;
         needsNoPassword = other.needsNoPassword;
@@ -59,8 +62,8 @@ public final class Rules {
     }
 
     /// Everything is allowed, to everybody.
-    static Rules ofEverybody() {
-        Rules rules = new Rules(true);
+    static Rules ofEverybody(KnownCommands known) {
+        Rules rules = new Rules(known, true);
         rules.isOn = true;
         rules.needsNoPassword = true;
         try {
@@ -131,7 +134,7 @@ public final class Rules {
         isOn = false;
         payloadChecks = PayloadChecks.WANTED;
         selectors.clear();
-        selectors.add(new Selector(opensChannelsFirst));
+        selectors.add(new Selector(known, opensChannelsFirst));
     }
 
     private void applySigned(String rule) throws RuleException {
@@ -145,7 +148,7 @@ public final class Rules {
                 if (!rest.endsWith(")")) {
                     throw RuleException.syntax();
                 }
-                selectors.add(Selector.of(rest.substring(0, rest.length() - 1), opensChannelsFirst));
+                selectors.add(Selector.of(known, rest.substring(0, rest.length() - 1), opensChannelsFirst));
             }
             default -> root().apply(rule);
         }
@@ -196,8 +199,8 @@ public final class Rules {
         }
         byte[] given = RuleText.bytes(hash(password));
         boolean isRight = false;
-        for (String known : passwords) {
-            isRight |= MessageDigest.isEqual(given, RuleText.bytes(known));
+        for (String each : passwords) {
+            isRight |= MessageDigest.isEqual(given, RuleText.bytes(each));
         }
         return isRight;
     }
@@ -208,10 +211,11 @@ public final class Rules {
 
     /// What the selector says that comes closest to letting a command pass; null if one lets it.
     @Nullable
-    Denial denial(KnownCommand command, Request request, int[] keysAt) {
+    Denial denial(String name, Request request, List<NamedKey> keys) {
+        KnownCommand command = command(name);
         Denial closest = null;
         for (Selector selector : selectors) {
-            Denial denial = selector.denial(command, request, keysAt);
+            Denial denial = selector.denial(command, request, keys);
             if (denial == null) {
                 return null;
             }
@@ -221,9 +225,15 @@ public final class Rules {
     }
 
     /// Whether a command may run and also read keys that it does not name.
-    boolean readsEveryKey(KnownCommand command, Request request, int[] keysAt) {
+    boolean readsEveryKey(String name, Request request, List<NamedKey> keys) {
+        KnownCommand command = command(name);
         return selectors.stream()
-                .anyMatch(selector -> selector.readsEveryKey() && selector.denial(command, request, keysAt) == null);
+                .anyMatch(selector -> selector.readsEveryKey() && selector.denial(command, request, keys) == null);
+    }
+
+    private KnownCommand command(String name) {
+        KnownCommand command = known.named(name);
+        return command == null ? known.ofTheFuture() : command;
     }
 
     /// Whether each pattern of channels is still there that was there before.

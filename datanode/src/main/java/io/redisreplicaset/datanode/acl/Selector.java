@@ -15,18 +15,21 @@ import org.jspecify.annotations.Nullable;
 public final class Selector {
     private record KeyGrant(Glob glob, KeyAccess access) {}
 
+    private final KnownCommands known;
     private final CommandGrants commands;
     private final Map<String, KeyGrant> keys = new LinkedHashMap<>();
     private final Map<String, Glob> channels = new LinkedHashMap<>();
     private boolean opensAllKeys;
     private boolean opensAllChannels;
 
-    Selector(boolean opensAllChannels) {
-        this.commands = new CommandGrants();
+    Selector(KnownCommands known, boolean opensAllChannels) {
+        this.known = known;
+        this.commands = new CommandGrants(known);
         this.opensAllChannels = opensAllChannels;
     }
 
     Selector(Selector other) {
+        known = other.known;
         commands = new CommandGrants(other.commands);
         keys.putAll(other.keys);
         channels.putAll(other.channels);
@@ -35,8 +38,8 @@ public final class Selector {
     }
 
     /// @param text the rules between the parentheses
-    static Selector of(String text, boolean opensAllChannels) throws RuleException {
-        Selector selector = new Selector(opensAllChannels);
+    static Selector of(KnownCommands known, String text, boolean opensAllChannels) throws RuleException {
+        Selector selector = new Selector(known, opensAllChannels);
         byte[] bytes = RuleText.bytes(text);
         List<byte[]> words;
         try {
@@ -135,7 +138,7 @@ public final class Selector {
             commands.category(category, value);
             return;
         }
-        KnownCommand command = KnownCommands.named(name);
+        KnownCommand command = known.named(name);
         int bar = name.lastIndexOf('|');
         if (command != null) {
             commands.command(command, value);
@@ -147,7 +150,7 @@ public final class Selector {
     }
 
     private void addFirstArgument(String name, String word) throws RuleException {
-        KnownCommand command = KnownCommands.named(name);
+        KnownCommand command = known.named(name);
         if (command == null) {
             throw RuleException.unknownName();
         }
@@ -157,7 +160,7 @@ public final class Selector {
         if (word.isEmpty() || RuleText.hasBlank(word)) {
             throw RuleException.syntax();
         }
-        if (KnownCommands.withSubcommands(command).cardinality() > 1) {
+        if (known.withSubcommands(command).cardinality() > 1) {
             throw RuleException.unknownName();
         }
         commands.firstArgument(command, word);
@@ -169,30 +172,29 @@ public final class Selector {
         return opensAllKeys && opensAllChannels && commands.hasAll();
     }
 
-    /// @param keysAt where the request names keys
     /// @return null if it may run
     @Nullable
-    Denial denial(KnownCommand command, Request request, int[] keysAt) {
+    Denial denial(KnownCommand command, Request request, List<NamedKey> named) {
         if (!commands.allow(command, request)) {
             return new Denial(Denial.Reason.COMMAND, 0);
         }
-        for (int i = 0; i < keysAt.length && !opensAllKeys; i++) {
-            if (!opensKey(request, keysAt[i], command.access(i, request))) {
-                return new Denial(Denial.Reason.KEY, keysAt[i]);
+        for (int i = 0; i < named.size() && !opensAllKeys; i++) {
+            if (!opensKey(request, named.get(i))) {
+                return new Denial(Denial.Reason.KEY, named.get(i).at());
             }
         }
-        int end = command.channelsEnd(request.count());
+        int end = command.channels().end(request.count());
         for (int i = 1; i < end && !opensAllChannels; i++) {
-            if (!opensChannel(request.bytes(i), command.namesPatternsOfChannels())) {
+            if (!opensChannel(request.bytes(i), command.channels() == Channels.PATTERNS)) {
                 return new Denial(Denial.Reason.CHANNEL, i);
             }
         }
         return null;
     }
 
-    private boolean opensKey(Request request, int at, KeyAccess access) {
+    private boolean opensKey(Request request, NamedKey key) {
         for (KeyGrant grant : keys.values()) {
-            if (grant.access().includes(access) && grant.glob().matches(request, at)) {
+            if (grant.access().includes(key.access()) && grant.glob().matches(request, key.at())) {
                 return true;
             }
         }

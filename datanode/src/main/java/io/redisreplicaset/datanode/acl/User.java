@@ -1,16 +1,17 @@
 package io.redisreplicaset.datanode.acl;
 
 import io.redisreplicaset.datanode.resp.Request;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Who a connection belongs to. Its rules may be replaced while it is connected, and hold from the next command on.
 public final class User {
     /// The coordinator of the set, or another node of it. It steers the node, and has no business with the data. No
     /// rule is about it.
-    public static final User REPLICASET = new User("replicaset", Rules.ofEverybody());
+    public static final User REPLICASET = new User("replicaset", Rules.ofEverybody(KnownCommands.NONE));
 
     /// The history that comes from another node, and the server itself.
-    public static final User SUPERUSER = new User("(superuser)", Rules.ofEverybody());
+    public static final User SUPERUSER = new User("(superuser)", Rules.ofEverybody(KnownCommands.NONE));
 
     private final String name;
     private Rules rules;
@@ -51,19 +52,13 @@ public final class User {
     /// Why a request may not run; null if it may.
     ///
     /// @param command its name, as [KnownCommand#name] has it
-    /// @param keysAt where it names keys
-    public @Nullable Denial denial(String command, Request request, int[] keysAt) {
-        return rules.denial(known(command), request, keysAt);
+    public @Nullable Denial denial(String command, Request request, List<NamedKey> keys) {
+        return rules.denial(command, request, keys);
     }
 
     /// Whether a request may run and also read keys that it does not name.
-    public boolean readsEveryKey(String command, Request request, int[] keysAt) {
-        return rules.readsEveryKey(known(command), request, keysAt);
-    }
-
-    private static KnownCommand known(String command) {
-        KnownCommand known = KnownCommands.named(command);
-        return known == null ? KnownCommands.OF_THE_FUTURE : known;
+    public boolean readsEveryKey(String command, Request request, List<NamedKey> keys) {
+        return rules.readsEveryKey(command, request, keys);
     }
 
     /// The line that makes this user: `user alice on …`.

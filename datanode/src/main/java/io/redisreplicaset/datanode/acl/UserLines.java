@@ -8,12 +8,14 @@ import java.util.TreeMap;
 /// Reads a file of users: `user <name> <rule> …`, one a line. It is read to its end, so that a human hears of all
 /// mistakes at once.
 final class UserLines {
+    private final KnownCommands known;
     private final String source;
     private final boolean opensChannelsFirst;
     private final Map<String, Rules> users = new TreeMap<>();
     private final StringBuilder mistakes = new StringBuilder();
 
-    UserLines(String source, boolean opensChannelsFirst) {
+    UserLines(KnownCommands known, String source, boolean opensChannelsFirst) {
+        this.known = known;
         this.source = source;
         this.opensChannelsFirst = opensChannelsFirst;
     }
@@ -48,7 +50,7 @@ final class UserLines {
             mistakes.append("WARNING: Duplicate user '" + name + "' found on line " + number + ". ");
             return;
         }
-        Rules rules = new Rules(opensChannelsFirst);
+        Rules rules = new Rules(known, opensChannelsFirst);
         users.put(name, rules);
         try {
             Users.requireNotOfTheSet(name);

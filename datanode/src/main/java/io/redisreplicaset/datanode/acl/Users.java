@@ -12,14 +12,22 @@ import org.jspecify.annotations.Nullable;
 public final class Users {
     private static final String DEFAULT = "default";
 
+    private final KnownCommands commands;
     private final BooleanSupplier opensChannelsFirst;
     private final Map<String, User> byName = new TreeMap<>();
-    private final User ofNewcomers = new User(DEFAULT, Rules.ofEverybody());
+    private final User ofNewcomers;
 
     /// @param opensChannelsFirst whether a new user may use all channels: `acl-pubsub-default`
-    public Users(BooleanSupplier opensChannelsFirst) {
+    public Users(KnownCommands commands, BooleanSupplier opensChannelsFirst) {
+        this.commands = commands;
         this.opensChannelsFirst = opensChannelsFirst;
+        this.ofNewcomers = new User(DEFAULT, Rules.ofEverybody(commands));
         byName.put(DEFAULT, ofNewcomers);
+    }
+
+    /// What their rules can name.
+    public KnownCommands commands() {
+        return commands;
     }
 
     /// The user `default`, whom every connection begins as.
@@ -49,7 +57,7 @@ public final class Users {
     public Rules set(String name, List<String> words) throws RuleException {
         requireFree(name);
         User user = byName.get(name);
-        Rules before = user == null ? new Rules(opensChannelsFirst.getAsBoolean()) : user.rules();
+        Rules before = user == null ? new Rules(commands, opensChannelsFirst.getAsBoolean()) : user.rules();
         Rules after = new Rules(before, opensChannelsFirst.getAsBoolean());
         for (String rule : Rules.joined(words)) {
             try {
@@ -113,7 +121,7 @@ public final class Users {
         return ofNewcomers
                 .rules()
                 .text()
-                .equals(withPassword(Rules.ofEverybody(), password).text());
+                .equals(withPassword(Rules.ofEverybody(commands), password).text());
     }
 
     /// Puts the users of a file in the place of all others, or changes nothing.
@@ -121,9 +129,9 @@ public final class Users {
     /// @param source names the file in errors
     /// @throws RuleException tells all that is wrong with it
     public void replaceAll(String source, String text) throws RuleException {
-        Map<String, Rules> read = new UserLines(source, opensChannelsFirst.getAsBoolean()).read(text);
+        Map<String, Rules> read = new UserLines(commands, source, opensChannelsFirst.getAsBoolean()).read(text);
         byName.clear();
-        ofNewcomers.rules(read.getOrDefault(DEFAULT, Rules.ofEverybody()));
+        ofNewcomers.rules(read.getOrDefault(DEFAULT, Rules.ofEverybody(commands)));
         byName.put(DEFAULT, ofNewcomers);
         read.forEach((name, rules) -> byName.putIfAbsent(name, new User(name, rules)));
     }

@@ -7,7 +7,8 @@
 /// | [Selector] | what may be done with which keys and channels; a user has one or several |
 /// | `CommandGrants` | which commands may be run |
 /// | [Denial] | why something may not be done |
-/// | [KnownCommands], [KnownCommand], [Category], `KeyAccess`, `CommandFacts` | what rules know of commands |
+/// | [KnownCommands], [KnownCommand], [Category], [Channels] | what rules know of commands; the commands say it |
+/// | [NamedKey], [KeyAccess] | a key of a request; what is done with it |
 /// | `UserLines`, `Glob`, [RuleText], [RuleException] | files of users; patterns; rules as text; what is no rule |
 /// | [AclLog] | what was refused lately |
 ///

@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.command;
 import io.redisreplicaset.datanode.acl.AclLog;
 import io.redisreplicaset.datanode.acl.Denial;
 import io.redisreplicaset.datanode.acl.KeyAccess;
-import io.redisreplicaset.datanode.acl.KnownCommand;
 import io.redisreplicaset.datanode.acl.KnownCommands;
+import io.redisreplicaset.datanode.acl.NamedKey;
 import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
@@ -13,18 +13,16 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.resp.Request;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Who may do what on this node: its users, the checks before a command runs, and the log of what they refused.
 public final class AccessControl {
-    private static final int[] NO_KEYS = {};
-
     /// Where users are kept: `aclfile`.
     public interface UserFile {
         /// Names it in errors.
@@ -47,11 +45,12 @@ public final class AccessControl {
     private @Nullable UserFile file;
 
     /// @param random a secure generator: passwords come from it
-    public AccessControl(Settings settings, LongSupplier unixMillis, RandomGenerator random) {
+    public AccessControl(KnownCommands commands, Settings settings, LongSupplier unixMillis, RandomGenerator random) {
         this.settings = settings;
         this.unixMillis = unixMillis;
         this.random = random;
-        this.users = new Users(() -> settings.get(Directives.ACL_PUBSUB_DEFAULT).equals("allchannels"));
+        this.users = new Users(
+                commands, () -> settings.get(Directives.ACL_PUBSUB_DEFAULT).equals("allchannels"));
     }
 
     public Users users() {
@@ -155,32 +154,28 @@ public final class AccessControl {
 
     /// Why a user may not run a command; null if it may.
     public @Nullable Denial denial(User user, CommandSpec spec, Request request) {
-        return user.mayDoAll() ? null : user.denial(spec.name(), request, keysAt(spec, request));
+        return user.mayDoAll() ? null : user.denial(spec.name(), request, namedKeys(spec, request));
     }
 
     /// Whether a command may read keys that it does not name.
     public boolean readsEveryKey(Invocation in) {
         User user = in.client().user();
-        return user.mayDoAll() || user.readsEveryKey(in.spec().name(), in.request(), keysAt(in.spec(), in.request()));
+        return user.mayDoAll()
+                || user.readsEveryKey(in.spec().name(), in.request(), namedKeys(in.spec(), in.request()));
     }
 
     /// Where a request names the keys that it may change, as opposed to those that it only reads.
     public static int[] changedKeysAt(CommandSpec spec, Request request) {
-        KnownCommand known = KnownCommands.named(spec.name());
-        int[] keys = keysAt(spec, request);
-        return IntStream.range(0, keys.length)
-                .filter(index -> known == null || known.access(index, request) != KeyAccess.READ)
-                .map(index -> keys[index])
+        return namedKeys(spec, request).stream()
+                .filter(key -> key.access() != KeyAccess.READ)
+                .mapToInt(NamedKey::at)
                 .toArray();
     }
 
-    private static int[] keysAt(CommandSpec spec, Request request) {
-        if (spec.keys().isEmpty() || spec.has(CommandFlag.PUBSUB)) {
-            return NO_KEYS; // a cluster finds shard channels as it finds keys, but they are none
-        }
-        IntStream.Builder found = IntStream.builder();
-        spec.findKeys(request, found::add);
-        return found.build().toArray();
+    private static List<NamedKey> namedKeys(CommandSpec spec, Request request) {
+        List<NamedKey> keys = new ArrayList<>();
+        spec.findKeyUses(request, (use, at) -> keys.add(new NamedKey(at, use.access())));
+        return keys;
     }
 
     private static AclLog.Context contextOf(Client client) {

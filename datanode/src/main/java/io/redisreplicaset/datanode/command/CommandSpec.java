@@ -1,26 +1,30 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.acl.Channels;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.ScriptFlag;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The facts of one command, and what it does. The source of the engine's checks and of COMMAND's answers.
+/// The facts of one command, and what it does: the source of the engine's checks, of ACL rules and of what COMMAND and
+/// HELP answer. [CommandBuilder] makes it.
 public final class CommandSpec {
     private final String name;
     private final int arity;
     private final int flags;
     private final List<KeySpec> keys;
-    private final String group;
-    private final String since;
-    private final String summary;
+    private final Details details;
     private final @Nullable CommandHandler handler;
     private final Map<String, CommandSpec> subcommands = new LinkedHashMap<>();
     private final CommandStats stats;
@@ -38,17 +42,35 @@ public final class CommandSpec {
         Set<ScriptFlag> of(Node node, Request request);
     }
 
-    private CommandSpec(Builder builder, String name, @Nullable CommandHandler handler) {
+    /// The facts that a request of a user who may do all does not ask for.
+    ///
+    /// @param categories beside those that follow from the flags
+    record Details(
+            Group group,
+            Set<Category> categories,
+            Channels channels,
+            @Nullable Function<Request, KeyUse> keyUseByOptions,
+            Manual manual) {}
+
+    /// The keys that have fixed places, as clients have known them from the beginning; all 0 where there are none.
+    public record FixedKeys(int first, int last, int step) {}
+
+    CommandSpec(
+            String name,
+            int arity,
+            int flags,
+            List<KeySpec> keys,
+            Details details,
+            @Nullable Declaration declaration,
+            @Nullable CommandHandler handler) {
         this.name = name;
-        this.arity = builder.arity;
-        this.flags = builder.flags;
-        this.keys = List.copyOf(builder.keys);
-        this.group = builder.group;
-        this.since = builder.since;
-        this.summary = builder.summary;
+        this.arity = arity;
+        this.flags = flags;
+        this.keys = List.copyOf(keys);
+        this.details = details;
         this.handler = handler;
         this.stats = new CommandStats();
-        this.declaration = builder.declaration;
+        this.declaration = declaration;
     }
 
     /// The same command with other flags.
@@ -57,9 +79,7 @@ public final class CommandSpec {
         this.arity = other.arity;
         this.flags = flags;
         this.keys = other.keys;
-        this.group = other.group;
-        this.since = other.since;
-        this.summary = other.summary;
+        this.details = other.details;
         this.handler = other.handler;
         this.stats = other.stats;
         this.declaration = null;
@@ -85,14 +105,6 @@ public final class CommandSpec {
         }
         // The request itself adds nothing to the data.
         return its | CommandFlag.WRITE.bit() | CommandFlag.FREES_MEMORY.bit();
-    }
-
-    /// Begins a command.
-    ///
-    /// @param name in lower case
-    /// @param arity arguments with the name; negative for "at least"
-    public static Builder named(String name, int arity) {
-        return new Builder(name, arity);
     }
 
     public String name() {
@@ -140,21 +152,71 @@ public final class CommandSpec {
         }
     }
 
-    /// The keys that have fixed places, as clients have known them from the beginning; null where there are none.
-    public KeySpec.@Nullable Range fixedKeys() {
-        return keys.isEmpty() ? null : keys.getFirst().fixed();
+    /// Tells the position of each key in a request and what becomes of it; nothing of what is only found like a key.
+    public void findKeyUses(Request request, ObjIntConsumer<KeyUse> found) {
+        Function<Request, KeyUse> byOptions = details.keyUseByOptions();
+        for (KeySpec spec : keys) {
+            KeyUse use = byOptions == null ? spec.use() : byOptions.apply(request);
+            if (use != KeyUse.NO_KEY) {
+                spec.find(request, at -> found.accept(use, at));
+            }
+        }
     }
 
-    public String group() {
-        return group;
+    /// Whether the options of a request decide what becomes of its keys.
+    public boolean keyUseVaries() {
+        return details.keyUseByOptions() != null;
     }
 
-    public String since() {
-        return since;
+    /// The first range of keys, with those that follow it without a gap.
+    public FixedKeys fixedKeys() {
+        FixedKeys all = new FixedKeys(0, 0, 0);
+        for (KeySpec spec : keys) {
+            KeySpec.Range range = spec.fixed();
+            if (range != null && all.first() == 0) {
+                all = new FixedKeys(range.first(), range.last(), range.step());
+            } else if (range != null && range.first() == all.last() + 1) {
+                all = new FixedKeys(all.first(), range.last(), all.step());
+            }
+        }
+        return all;
     }
 
-    public String summary() {
-        return summary;
+    public Channels channels() {
+        return details.channels();
+    }
+
+    /// Its categories of ACL rules, in Redis's order: those of its group or those that it says, and by Redis's rules
+    /// those that follow from its flags.
+    public Set<Category> categories() {
+        Set<Category> all = EnumSet.of(has(CommandFlag.FAST) ? Category.FAST : Category.SLOW);
+        all.addAll(details.categories());
+        if (has(CommandFlag.WRITE)) {
+            all.add(Category.WRITE);
+        }
+        // Who may read may not run scripts for that reason.
+        if (has(CommandFlag.READONLY) && !all.contains(Category.SCRIPTING)) {
+            all.add(Category.READ);
+        }
+        if (has(CommandFlag.ADMIN)) {
+            all.add(Category.ADMIN);
+            all.add(Category.DANGEROUS);
+        }
+        if (has(CommandFlag.PUBSUB)) {
+            all.add(Category.PUBSUB);
+        }
+        if (has(CommandFlag.BLOCKING)) {
+            all.add(Category.BLOCKING);
+        }
+        return all;
+    }
+
+    public Group group() {
+        return details.group();
+    }
+
+    public Manual manual() {
+        return details.manual();
     }
 
     public CommandStats stats() {
@@ -177,91 +239,5 @@ public final class CommandSpec {
     /// The subcommand of this name in any case; null if there is none.
     public @Nullable CommandSpec subcommand(String given) {
         return subcommands.get(Ascii.lowerCase(given));
-    }
-
-    /// Collects the facts.
-    public static final class Builder {
-        private final String name;
-        private final int arity;
-        private int flags;
-        private final List<KeySpec> keys = new ArrayList<>();
-        private String group = "generic";
-        private String since = "1.0.0";
-        private String summary = "";
-        private final List<Builder> children = new ArrayList<>();
-        private @Nullable CommandHandler childHandler;
-        private @Nullable Declaration declaration;
-
-        private Builder(String name, int arity) {
-            this.name = name;
-            this.arity = arity;
-        }
-
-        public Builder flags(CommandFlag... all) {
-            for (CommandFlag flag : all) {
-                flags |= flag.bit();
-            }
-            return this;
-        }
-
-        /// One key, the first argument.
-        public Builder key() {
-            return keys(1, 1, 1);
-        }
-
-        public Builder keys(int first, int last, int step) {
-            keys.add(new KeySpec.Range(first, last, step));
-            return this;
-        }
-
-        /// Keys behind an argument that says how many there are.
-        public Builder countedKeys(int countAt) {
-            return keys(new KeySpec.Counted(countAt));
-        }
-
-        /// Keys whose places depend on other arguments.
-        public Builder keys(KeySpec spec) {
-            keys.add(spec);
-            return flags(CommandFlag.MOVABLEKEYS);
-        }
-
-        /// Group, first version and one sentence, for COMMAND DOCS.
-        public Builder docs(String itsGroup, String itsSince, String itsSummary) {
-            group = itsGroup;
-            since = itsSince;
-            summary = itsSummary;
-            return this;
-        }
-
-        /// Its requests say themselves what they may do.
-        public Builder declaredBy(Declaration itsDeclaration) {
-            declaration = itsDeclaration;
-            return this;
-        }
-
-        public Builder sub(Builder child, CommandHandler handler) {
-            child.childHandler = handler;
-            children.add(child);
-            return this;
-        }
-
-        /// The finished command.
-        public CommandSpec runs(CommandHandler handler) {
-            return build(handler);
-        }
-
-        /// The finished command, which is only the name of its subcommands.
-        public CommandSpec container() {
-            return build(null);
-        }
-
-        private CommandSpec build(@Nullable CommandHandler handler) {
-            CommandSpec spec = new CommandSpec(this, name, handler);
-            for (Builder child : children) {
-                child.group = group;
-                spec.subcommands.put(child.name, new CommandSpec(child, name + "|" + child.name, child.childHandler));
-            }
-            return spec;
-        }
     }
 }

@@ -3,13 +3,42 @@ package io.redisreplicaset.datanode.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
-/// The reply of the subcommand HELP, which many commands have.
+/// The subcommand HELP, which many commands have.
 public final class HelpText {
+    /// Lists the subcommands of the command that it was sent to.
+    public static final CommandHandler OF_SUBCOMMANDS = HelpText::listSubcommands;
+
     private HelpText() {}
 
-    /// @param text a line for each subcommand with its arguments, in Redis's order and words; behind it what it does,
-    ///     four blanks further in
+    /// The facts of HELP itself.
+    public static CommandBuilder since(String release) {
+        return CommandBuilder.named("help", 2, release, "Tells about the subcommands.")
+                .complexity("O(1)")
+                .flags(CommandFlag.LOADING, CommandFlag.STALE);
+    }
+
+    private static void listSubcommands(Invocation in) {
+        CommandSpec command = Objects.requireNonNull(in.commands().findInHistory(in.request()));
+        StringBuilder text = new StringBuilder();
+        list(text, "(no subcommand)", command);
+        command.subcommands().forEach((word, sub) -> list(text, word.toUpperCase(Locale.ROOT), sub));
+        reply(in, text.toString());
+    }
+
+    private static void list(StringBuilder text, String word, CommandSpec spec) {
+        for (Manual.Usage usage : spec.manual().usages()) {
+            text.append((word + " " + usage.arguments()).strip())
+                    .append('\n')
+                    .append(usage.text().indent(4));
+        }
+    }
+
+    /// For a command that tells its subcommands apart by itself, as DEBUG does.
+    ///
+    /// @param text a line for each subcommand with its arguments, in Redis's order and words; behind it what it
+    ///     does, four blanks further in
     public static void reply(Invocation in, String text) {
         List<String> lines = new ArrayList<>();
         lines.add(in.text(0).toUpperCase(Locale.ROOT) + " <subcommand> [<arg> [value] [opt] ...]. Subcommands are:");

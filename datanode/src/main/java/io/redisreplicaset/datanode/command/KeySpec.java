@@ -6,13 +6,15 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Where some of a command's keys are among its arguments.
+/// Where some of a command's keys are among its arguments, and what becomes of them.
 ///
 /// ACL rules rest on this, so a spec has to read options just as its command does: a name that looks like an option is
 /// none, and of an option that comes twice the same one counts.
 public sealed interface KeySpec {
     /// Tells the position of each.
     void find(Request request, IntConsumer found);
+
+    KeyUse use();
 
     /// Where clients look for keys that know of fixed places only; null where these have none.
     default @Nullable Range fixed() {
@@ -22,7 +24,7 @@ public sealed interface KeySpec {
     /// From one position to another, with others between them.
     ///
     /// @param last negative counts from the end
-    record Range(int first, int last, int step) implements KeySpec {
+    record Range(int first, int last, int step, KeyUse use) implements KeySpec {
         @Override
         public Range fixed() {
             return this;
@@ -38,7 +40,7 @@ public sealed interface KeySpec {
     }
 
     /// After an argument that says how many there are. Where it says more than there are arguments, none is a key.
-    record Counted(int countAt) implements KeySpec {
+    record Counted(int countAt, KeyUse use) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
             if (countAt < request.count() && request.isLong(countAt)) {
@@ -53,8 +55,9 @@ public sealed interface KeySpec {
 
     /// In the first half of what follows an option: `STREAMS key … id …`.
     ///
+    /// @param toldFrom where clients are told to begin their search; the option may stand before that
     /// @param others how many arguments other options take; those are no options themselves
-    record HalfAfterOption(String word, Map<String, Integer> others) implements KeySpec {
+    record HalfAfterOption(String word, int toldFrom, Map<String, Integer> others, KeyUse use) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
             int option = firstOption(request, word, 1, others);
@@ -69,7 +72,7 @@ public sealed interface KeySpec {
     ///
     /// @param from where the options begin
     /// @param others how many arguments other options take; those are no options themselves
-    record AfterOption(String word, int from, Map<String, Integer> others) implements KeySpec {
+    record AfterOption(String word, int from, Map<String, Integer> others, KeyUse use) implements KeySpec {
         @Override
         public void find(Request request, IntConsumer found) {
             int key = 0;
@@ -91,6 +94,11 @@ public sealed interface KeySpec {
     /// @param others how many arguments other options take; those are no options themselves
     record FixedOrAfterOption(Range fixed, String word, int from, Map<String, Integer> others) implements KeySpec {
         @Override
+        public KeyUse use() {
+            return fixed.use();
+        }
+
+        @Override
         public void find(Request request, IntConsumer found) {
             int option = firstOption(request, word, from, others);
             if (option == request.count()) {
@@ -100,6 +108,25 @@ public sealed interface KeySpec {
                     found.accept(key);
                 }
             }
+        }
+    }
+
+    /// Keys that no argument names: `SORT … BY weight_*`. The command itself asks whether its user may read all keys.
+    record ByPattern(KeyUse use) implements KeySpec {
+        @Override
+        public void find(Request request, IntConsumer found) {}
+    }
+
+    /// Keys that clients are not told how to find: they have to ask COMMAND GETKEYS.
+    record Untold(KeySpec spec) implements KeySpec {
+        @Override
+        public KeyUse use() {
+            return spec.use();
+        }
+
+        @Override
+        public void find(Request request, IntConsumer found) {
+            spec.find(request, found);
         }
     }
 

@@ -2,9 +2,9 @@
 /// works on ([io.redisreplicaset.datanode.command.Invocation]), and the ports through which it reaches what is not
 /// data.
 ///
-/// A family of commands is a folder below; families don't see one another. Commands run on the one thread that owns the
-/// data and never block it. They write their reply, change the keyspace, and say what changed; what is propagated, and
-/// when the client hears the reply, is the engine's part.
+/// A family of commands is a folder below; families don't see one another, and `all` lists them. Commands run on the
+/// one thread that owns the data and never block it. They write their reply, change the keyspace, and say what changed;
+/// what is propagated, and when the client hears the reply, is the engine's part.
 ///
 /// ```
 ///   request -> CommandTable.find -> checks of the engine -> CommandHandler.run(Invocation) -> reply, and what changed
@@ -13,9 +13,12 @@
 /// | what a command is | duty |
 /// |---|---|
 /// | [CommandSpec], [CommandHandler] | its facts; what it does |
+/// | [CommandBuilder], [Group] | where those facts are said; the chapter that a command begins with |
 /// | [CommandFlag], [KeySpec] | facts that the engine's checks rest on; where its keys are among its arguments |
+/// | [KeyUse] | what becomes of a key |
+/// | [Manual], [Argument], `ArgumentParser` | what is only told of it; its arguments; reads their notation |
 /// | [CommandTable] | all commands, found by name |
-/// | [HelpText] | the reply of the subcommand HELP |
+/// | [HelpText] | the subcommand HELP |
 ///
 /// | what a run works on | duty |
 /// |---|---|
@@ -70,18 +73,17 @@
 ///
 /// # To add a command
 ///
-/// 1. Register it in the `register` method of its family, with its facts and what it does. A new family is a folder of
-///    its own, and a line in `DataNode.commands()` and in the tests' `EngineUnderTest.everyCommand()`.
-/// 2. Give it its ACL categories, and what it does with its keys, in `acl.CommandFacts`. Rules are read before there is
-/// a
-///    table of commands, so they have a list of their own; `CommandManualTest` holds the two together.
-/// 3. Add what COMMAND DOCS of Redis says of it to `commands.tsv` among the resources of `admin`, and what COMMAND INFO
-///    says to `facts.tsv` among those of the tests. `ReportedKeysTest` draws requests from the former.
-/// 4. Add requests to a file in `transcripts`, with the answers of a real redis-server; a new file is named in
+/// 1. Register it in the `register` method of its family, with its facts and what it does. Checks, ACL rules, COMMAND
+///    and HELP follow from that. A new family is a folder of its own, and a line in `AllCommands`.
+///
+/// The rest is its tests:
+///
+/// 2. Add what COMMAND INFO of Redis says of it to `facts.tsv` among the resources of the tests.
+/// 3. Add requests to a file in `transcripts`, with the answers of a real redis-server; a new file is named in
 ///    `TranscriptTest`.
-/// 5. If it writes: what replicas hear of goes into `propagation.txt`, in the same way, and a pattern into the tests'
+/// 4. If it writes: what replicas hear of goes into `propagation.txt`, in the same way, and a pattern into the tests'
 ///    `RandomWrites`, which sends it while snapshots and append-only files are written.
-/// 6. Draw it in its family in `config/compat/families.py`, and compare: `make fuzz ARGS='--families hash'`.
+/// 5. Draw it in its family in `config/compat/families.py`, and compare: `make fuzz ARGS='--families hash'`.
 @NullMarked
 package io.redisreplicaset.datanode.command;
 

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.EffectiveFlags;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.Set;
@@ -13,7 +14,8 @@ import java.util.function.BooleanSupplier;
 
 /// Whether a command may run: authentication first, then what kind of node this is at this moment.
 final class Admission {
-    private static final Set<String> COLLECTIONS = Set.of("list", "set", "sorted-set", "geo", "hash", "stream");
+    private static final Set<Group> COLLECTIONS =
+            Set.of(Group.LIST, Group.SET, Group.SORTED_SET, Group.GEO, Group.HASH, Group.STREAM);
 
     private final Circumstances now;
     private final AccessControl access;

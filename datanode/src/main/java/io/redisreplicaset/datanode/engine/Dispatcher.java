@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.EffectiveFlags;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Node;
 import io.redisreplicaset.datanode.command.Parking;
@@ -94,7 +95,7 @@ final class Dispatcher {
     }
 
     private Invocation newInvocation() {
-        CommandSpec placeholder = CommandSpec.named("none", 1).container();
+        CommandSpec placeholder = Group.SERVER.command("none", 1, "", "").container();
         return new Invocation(node, expiry, nobody, placeholder, new RespWriter(16));
     }
 

@@ -3,7 +3,6 @@ package io.redisreplicaset.datanode.engine;
 import io.netty.buffer.ByteBufAllocator;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.ClientRegistry;
-import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invalidations;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
@@ -12,6 +11,7 @@ import io.redisreplicaset.datanode.command.NodeStats;
 import io.redisreplicaset.datanode.command.PubSub;
 import io.redisreplicaset.datanode.command.SlowLog;
 import io.redisreplicaset.datanode.command.WatchTable;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.Database;
@@ -85,7 +85,7 @@ public final class EngineCore {
         this.functions = new Functions(clock, log, memoryUse);
         this.runId = newId();
         this.startedMillis = clock.unixMillis();
-        this.access = new AccessControl(settings, clock::unixMillis, random);
+        this.access = new AccessControl(AllCommands.known(), settings, clock::unixMillis, random);
     }
 
     /// 40 random hex digits.

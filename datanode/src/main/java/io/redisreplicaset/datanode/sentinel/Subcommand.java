@@ -54,8 +54,8 @@ public enum Subcommand {
         return summary;
     }
 
-    /// Two lines of HELP.
-    public String help() {
-        return (name().replace('_', '-') + " " + usage).strip() + "\n    " + summary + "\n";
+    /// Its arguments, as HELP shows them.
+    public String usage() {
+        return usage;
     }
 }

@@ -6,24 +6,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.command.SilentConnection;
-import io.redisreplicaset.datanode.command.acl.AclCommands;
-import io.redisreplicaset.datanode.command.admin.AdminCommands;
-import io.redisreplicaset.datanode.command.bits.BitCommands;
-import io.redisreplicaset.datanode.command.connection.ConnectionCommands;
-import io.redisreplicaset.datanode.command.geo.GeoCommands;
-import io.redisreplicaset.datanode.command.hashes.HashCommands;
-import io.redisreplicaset.datanode.command.hyperloglog.HyperLogLogCommands;
-import io.redisreplicaset.datanode.command.keys.KeyCommands;
-import io.redisreplicaset.datanode.command.lists.ListCommands;
-import io.redisreplicaset.datanode.command.pubsub.PubSubCommands;
-import io.redisreplicaset.datanode.command.replication.ReplicationCommands;
-import io.redisreplicaset.datanode.command.scripts.FunctionCommands;
-import io.redisreplicaset.datanode.command.scripts.ScriptCommands;
-import io.redisreplicaset.datanode.command.sets.SetCommands;
-import io.redisreplicaset.datanode.command.sortedsets.SortedSetCommands;
-import io.redisreplicaset.datanode.command.streams.StreamCommands;
-import io.redisreplicaset.datanode.command.strings.StringCommands;
-import io.redisreplicaset.datanode.command.transactions.TransactionCommands;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -161,7 +144,7 @@ final class DataNode {
         parts.addAll(List.of(shutdown, admin, score, new SystemMemory(core.memoryUse(), clock.nanos())));
         engine = new Engine(
                 core,
-                rename(sentinel.map(SentinelService::commands).orElseGet(DataNode::commands), line.renamedCommands()),
+                rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),
                 new Engine.Parts(
                         replication,
                         snapshots,
@@ -210,30 +193,6 @@ final class DataNode {
             }
             table.rename(from, to);
         }
-        return table;
-    }
-
-    /// Every command that a node has.
-    static CommandTable commands() {
-        CommandTable table = new CommandTable();
-        AclCommands.register(table);
-        AdminCommands.register(table);
-        BitCommands.register(table);
-        ConnectionCommands.register(table);
-        FunctionCommands.register(table);
-        GeoCommands.register(table);
-        HashCommands.register(table);
-        HyperLogLogCommands.register(table);
-        KeyCommands.register(table);
-        ListCommands.register(table);
-        PubSubCommands.register(table);
-        ReplicationCommands.register(table);
-        ScriptCommands.register(table);
-        SetCommands.register(table);
-        SortedSetCommands.register(table);
-        StreamCommands.register(table);
-        StringCommands.register(table);
-        TransactionCommands.register(table);
         return table;
     }
 

@@ -2,8 +2,8 @@ package io.redisreplicaset.datanode.server;
 
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
-import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.command.Release;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.memory.Memory;
@@ -51,7 +51,7 @@ public final class DataNodeMain {
     private static void prepareMeanwhile() {
         int _ = new SecureRandom().nextInt();
         long _ = Memory.limitOfSystem();
-        var _ = KnownCommands.all();
+        var _ = AllCommands.known();
         String _ = LogWriter.now();
     }
 

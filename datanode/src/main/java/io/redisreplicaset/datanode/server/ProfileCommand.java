@@ -76,7 +76,7 @@ final class ProfileCommand implements MembershipControl {
             if (next.serial() < kept.serial()) {
                 throw new ErrorReply("STALEPROFILE wanted serial " + kept.serial() + " or more, got " + next.serial());
             }
-            ProfileUsers.check(next);
+            ProfileUsers.check(core.access().users(), next);
             configure(in, next);
             ProfileUsers.change(in, inForce, next);
             password.replace(next.setPasswords());

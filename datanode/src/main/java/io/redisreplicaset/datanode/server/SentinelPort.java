@@ -4,6 +4,7 @@ import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection;
 import io.redisreplicaset.datanode.command.PubSub;
 import io.redisreplicaset.datanode.command.SidePort;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.command.sentinel.SentinelCommands;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -51,7 +52,7 @@ final class SentinelPort implements EnginePart {
         face = new SetFace(
                 new SetFace.Facts(setName, port - nodePort, settings.whole(Directives.REPLICASET_DETECTION_MILLIS)));
         side = new SidePort(
-                SentinelCommands.ofSet(DataNode.commands(), this::look),
+                SentinelCommands.ofSet(AllCommands.table(), this::look),
                 new PubSub(core.clients().requestRoom()));
     }
 

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.server;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.command.sentinel.SentinelCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
@@ -53,7 +54,7 @@ final class SentinelService implements EnginePart {
     }
 
     CommandTable commands() {
-        return SentinelCommands.ofSentinel(DataNode.commands(), this::machine);
+        return SentinelCommands.ofSentinel(AllCommands.table(), this::machine);
     }
 
     /// To be called when the port is bound: a second process that was started by mistake leaves the file alone.

@@ -4,7 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.resp.Request;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,15 +16,24 @@ import org.junit.jupiter.api.Test;
 
 /// Users and their rules. That they are those of Redis is told by the transcript `acl` and by `config/compat/fuzz`.
 final class UsersTest {
-    private final Users users = new Users(() -> false);
+    private static final CommandTable COMMANDS = AllCommands.table();
+
+    private final Users users = new Users(AllCommands.known(), () -> false);
 
     private User user(String... rules) throws RuleException {
         users.set("ann", List.of(rules));
         return Objects.requireNonNull(users.find("ann"));
     }
 
-    private static Denial.@Nullable Reason refusal(User user, String command, int... keysAt) {
-        Denial denial = user.denial(command.split(" ", -1)[0], Request.of(command.split(" ", -1)), keysAt);
+    private static Denial.@Nullable Reason refusal(User user, String command) {
+        String[] words = command.split(" ", -1);
+        Request request = Request.of(words);
+        List<NamedKey> keys = new ArrayList<>();
+        CommandSpec spec = COMMANDS.named(words[0]);
+        if (spec != null) {
+            spec.findKeyUses(request, (use, at) -> keys.add(new NamedKey(at, use.access())));
+        }
+        Denial denial = user.denial(words[0], request, keys);
         return denial == null ? null : denial.reason();
     }
 
@@ -73,22 +86,22 @@ final class UsersTest {
     void a_key_is_open_for_what_a_rule_says_and_no_more() throws RuleException {
         User ann = user("+@all", "%R~in:*", "%W~out:*");
 
-        assertThat(refusal(ann, "copy in:1 out:1", 1, 2)).isNull();
-        assertThat(refusal(ann, "copy out:1 in:1", 1, 2)).isEqualTo(Denial.Reason.KEY);
-        assertThat(refusal(ann, "set out:1 x", 1)).isNull();
-        assertThat(refusal(ann, "set out:1 x get", 1)).isEqualTo(Denial.Reason.KEY);
-        assertThat(refusal(ann, "strlen out:1", 1)).isNull();
-        assertThat(refusal(ann, "bitfield in:1 get u4 0", 1)).isNull();
-        assertThat(refusal(ann, "bitfield in:1 set u4 0 1", 1)).isEqualTo(Denial.Reason.KEY);
+        assertThat(refusal(ann, "copy in:1 out:1")).isNull();
+        assertThat(refusal(ann, "copy out:1 in:1")).isEqualTo(Denial.Reason.KEY);
+        assertThat(refusal(ann, "set out:1 x")).isNull();
+        assertThat(refusal(ann, "set out:1 x get")).isEqualTo(Denial.Reason.KEY);
+        assertThat(refusal(ann, "strlen out:1")).isNull();
+        assertThat(refusal(ann, "bitfield in:1 get u4 0")).isNull();
+        assertThat(refusal(ann, "bitfield in:1 set u4 0 1")).isEqualTo(Denial.Reason.KEY);
     }
 
     @Test
     void selectors_do_not_add_up() throws RuleException {
         User ann = user("(+get", "~a)", "(+set ~b)");
 
-        assertThat(refusal(ann, "get a", 1)).isNull();
-        assertThat(refusal(ann, "get b", 1)).isEqualTo(Denial.Reason.KEY);
-        assertThat(refusal(ann, "del b", 1)).isEqualTo(Denial.Reason.COMMAND);
+        assertThat(refusal(ann, "get a")).isNull();
+        assertThat(refusal(ann, "get b")).isEqualTo(Denial.Reason.KEY);
+        assertThat(refusal(ann, "del b")).isEqualTo(Denial.Reason.COMMAND);
     }
 
     @Test

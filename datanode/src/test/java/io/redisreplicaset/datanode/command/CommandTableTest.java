@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class CommandTableTest {
     private static CommandSpec spec(String name) {
-        return CommandSpec.named(name, 1).container();
+        return Group.GENERIC.command(name, 1, "1.0.0", "").container();
     }
 
     @Test
@@ -90,8 +90,8 @@ final class CommandTableTest {
 
     @Test
     void knows_how_many_arguments_a_command_takes() {
-        CommandSpec exactly = CommandSpec.named("x", 3).container();
-        CommandSpec atLeast = CommandSpec.named("x", -3).container();
+        CommandSpec exactly = Group.GENERIC.command("x", 3, "1.0.0", "").container();
+        CommandSpec atLeast = Group.GENERIC.command("x", -3, "1.0.0", "").container();
 
         assertThat(exactly.takes(2)).isFalse();
         assertThat(exactly.takes(3)).isTrue();
@@ -103,17 +103,17 @@ final class CommandTableTest {
 
     @Test
     void names_subcommands_with_their_family() {
-        CommandSpec family = CommandSpec.named("config", -2)
-                .docs("server", "2.0.0", "Settings.")
+        CommandSpec family = Group.SERVER
+                .command("config", -2, "2.0.0", "Settings.")
                 .sub(
-                        CommandSpec.named("get", -3).flags(CommandFlag.ADMIN),
+                        CommandBuilder.named("get", -3, "2.0.0", "Reads them.").flags(CommandFlag.ADMIN),
                         in -> in.reply().ok())
                 .container();
 
         CommandSpec get = Objects.requireNonNull(family.subcommand("GET"));
 
         assertThat(get.name()).isEqualTo("config|get");
-        assertThat(get.group()).isEqualTo("server");
+        assertThat(get.group()).isEqualTo(Group.SERVER);
         assertThat(get.has(CommandFlag.ADMIN)).isTrue();
         assertThat(family.has(CommandFlag.ADMIN)).isFalse();
         assertThat(family.handler()).isNull();

@@ -6,12 +6,16 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class EffectiveFlagsTest {
-    private static final CommandSpec GET = CommandSpec.named("get", 2)
+    private static final CommandSpec GET = Group.GENERIC
+            .command("get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY, CommandFlag.FAST)
             .container();
-    private static final CommandSpec PING =
-            CommandSpec.named("ping", -1).flags(CommandFlag.FAST).container();
-    private static final CommandSpec EXEC = CommandSpec.named("exec", 1)
+    private static final CommandSpec PING = Group.GENERIC
+            .command("ping", -1, "1.0.0", "")
+            .flags(CommandFlag.FAST)
+            .container();
+    private static final CommandSpec EXEC = Group.GENERIC
+            .command("exec", 1, "1.0.0", "")
             .flags(CommandFlag.TRANSACTION, CommandFlag.EXECUTES, CommandFlag.FAST, CommandFlag.STALE)
             .container();
 

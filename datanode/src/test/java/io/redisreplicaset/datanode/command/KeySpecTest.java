@@ -18,15 +18,17 @@ final class KeySpecTest {
 
     @Test
     void a_range_may_end_before_the_last_argument_and_leave_some_out() {
-        assertThat(keys(new KeySpec.Range(1, -1, 1), "DEL a b c")).containsExactly("a", "b", "c");
-        assertThat(keys(new KeySpec.Range(1, -2, 1), "BLPOP a b 0")).containsExactly("a", "b");
-        assertThat(keys(new KeySpec.Range(1, -1, 2), "MSET a 1 b 2")).containsExactly("a", "b");
-        assertThat(keys(new KeySpec.Range(1, 2, 1), "RENAME a")).containsExactly("a");
+        assertThat(keys(new KeySpec.Range(1, -1, 1, KeyUse.READS), "DEL a b c")).containsExactly("a", "b", "c");
+        assertThat(keys(new KeySpec.Range(1, -2, 1, KeyUse.READS), "BLPOP a b 0"))
+                .containsExactly("a", "b");
+        assertThat(keys(new KeySpec.Range(1, -1, 2, KeyUse.READS), "MSET a 1 b 2"))
+                .containsExactly("a", "b");
+        assertThat(keys(new KeySpec.Range(1, 2, 1, KeyUse.READS), "RENAME a")).containsExactly("a");
     }
 
     @Test
     void a_count_is_not_believed() {
-        KeySpec spec = new KeySpec.Counted(1);
+        KeySpec spec = new KeySpec.Counted(1, KeyUse.READS);
 
         assertThat(keys(spec, "ZUNION 2 a b WITHSCORES")).containsExactly("a", "b");
         assertThat(keys(spec, "ZUNION 3 a b")).isEmpty();
@@ -38,7 +40,7 @@ final class KeySpecTest {
 
     @Test
     void half_of_what_follows_an_option() {
-        KeySpec spec = new KeySpec.HalfAfterOption("streams", Map.of("count", 1, "group", 2));
+        KeySpec spec = new KeySpec.HalfAfterOption("streams", 1, Map.of("count", 1, "group", 2), KeyUse.READS);
 
         assertThat(keys(spec, "XREAD COUNT 2 STREAMS a b 0 0")).containsExactly("a", "b");
         assertThat(keys(spec, "XREADGROUP GROUP g streams STREAMS a >")).containsExactly("a");
@@ -47,7 +49,7 @@ final class KeySpecTest {
 
     @Test
     void what_an_option_takes_is_no_option() {
-        KeySpec spec = new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1));
+        KeySpec spec = new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES);
 
         assertThat(keys(spec, "SORT k BY store GET # LIMIT 0 1 Store a DESC store b"))
                 .containsExactly("b");
@@ -57,12 +59,12 @@ final class KeySpecTest {
 
     @Test
     void all_after_an_option_where_nothing_stands_at_the_usual_place() {
-        KeySpec spec =
-                new KeySpec.FixedOrAfterOption(new KeySpec.Range(3, 3, 1), "keys", 6, Map.of("auth", 1, "auth2", 2));
+        KeySpec spec = new KeySpec.FixedOrAfterOption(
+                new KeySpec.Range(3, 3, 1, KeyUse.READS), "keys", 6, Map.of("auth", 1, "auth2", 2));
 
         assertThat(keys(spec, "MIGRATE host 1 k 0 0 COPY AUTH KEYS")).containsExactly("k");
         assertThat(keys(spec, "MIGRATE host 1  0 0 AUTH2 keys keys KEYS a b")).containsExactly("a", "b");
         assertThat(keys(spec, "MIGRATE host 1 k 0 0 KEYS a b")).isEmpty();
-        assertThat(spec.fixed()).isEqualTo(new KeySpec.Range(3, 3, 1));
+        assertThat(spec.fixed()).isEqualTo(new KeySpec.Range(3, 3, 1, KeyUse.READS));
     }
 }

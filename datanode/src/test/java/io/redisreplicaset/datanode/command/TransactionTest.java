@@ -7,10 +7,12 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class TransactionTest {
-    private static final CommandSpec GET = CommandSpec.named("get", 2)
+    private static final CommandSpec GET = Group.GENERIC
+            .command("get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY, CommandFlag.FAST)
             .container();
-    private static final CommandSpec SET = CommandSpec.named("set", 3)
+    private static final CommandSpec SET = Group.GENERIC
+            .command("set", 3, "1.0.0", "")
             .flags(CommandFlag.WRITE, CommandFlag.FAST)
             .container();
 

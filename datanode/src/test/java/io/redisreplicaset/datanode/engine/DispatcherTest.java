@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -173,10 +174,13 @@ final class DispatcherTest {
     @Test
     void replicas_are_not_told_to_do_all_of_what_was_done_by_half() {
         node.commands()
-                .add(CommandSpec.named("half", 1).flags(CommandFlag.WRITE).runs(in -> {
-                    in.changed();
-                    throw ErrorReply.outOfMemory();
-                }));
+                .add(Group.GENERIC
+                        .command("half", 1, "1.0.0", "")
+                        .flags(CommandFlag.WRITE)
+                        .runs(in -> {
+                            in.changed();
+                            throw ErrorReply.outOfMemory();
+                        }));
 
         assertThat(client.sendTogether("MULTI", "SET a 1", "HALF", "SET b 1", "EXEC"))
                 .endsWith("[+OK, -" + ErrorReply.outOfMemory().text() + ", +OK]");

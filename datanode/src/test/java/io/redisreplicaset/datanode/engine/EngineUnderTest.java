@@ -4,24 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.CommandTable;
-import io.redisreplicaset.datanode.command.acl.AclCommands;
-import io.redisreplicaset.datanode.command.admin.AdminCommands;
-import io.redisreplicaset.datanode.command.bits.BitCommands;
-import io.redisreplicaset.datanode.command.connection.ConnectionCommands;
-import io.redisreplicaset.datanode.command.geo.GeoCommands;
-import io.redisreplicaset.datanode.command.hashes.HashCommands;
-import io.redisreplicaset.datanode.command.hyperloglog.HyperLogLogCommands;
-import io.redisreplicaset.datanode.command.keys.KeyCommands;
-import io.redisreplicaset.datanode.command.lists.ListCommands;
-import io.redisreplicaset.datanode.command.pubsub.PubSubCommands;
-import io.redisreplicaset.datanode.command.replication.ReplicationCommands;
-import io.redisreplicaset.datanode.command.scripts.FunctionCommands;
-import io.redisreplicaset.datanode.command.scripts.ScriptCommands;
-import io.redisreplicaset.datanode.command.sets.SetCommands;
-import io.redisreplicaset.datanode.command.sortedsets.SortedSetCommands;
-import io.redisreplicaset.datanode.command.streams.StreamCommands;
-import io.redisreplicaset.datanode.command.strings.StringCommands;
-import io.redisreplicaset.datanode.command.transactions.TransactionCommands;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.config.Settings;
@@ -156,26 +139,7 @@ public final class EngineUnderTest {
 
     /// Every command that a node has.
     public static CommandTable everyCommand() {
-        CommandTable table = new CommandTable();
-        AclCommands.register(table);
-        AdminCommands.register(table);
-        BitCommands.register(table);
-        ConnectionCommands.register(table);
-        FunctionCommands.register(table);
-        GeoCommands.register(table);
-        HyperLogLogCommands.register(table);
-        KeyCommands.register(table);
-        PubSubCommands.register(table);
-        ReplicationCommands.register(table);
-        HashCommands.register(table);
-        ListCommands.register(table);
-        ScriptCommands.register(table);
-        SetCommands.register(table);
-        SortedSetCommands.register(table);
-        StreamCommands.register(table);
-        StringCommands.register(table);
-        TransactionCommands.register(table);
-        return table;
+        return AllCommands.table();
     }
 
     public CommandTable commands() {

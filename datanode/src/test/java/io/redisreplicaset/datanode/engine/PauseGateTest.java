@@ -4,20 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.command.Transaction;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class PauseGateTest {
-    private static final CommandSpec GET =
-            CommandSpec.named("get", 2).flags(CommandFlag.READONLY).container();
-    private static final CommandSpec SET =
-            CommandSpec.named("set", 3).flags(CommandFlag.WRITE).container();
-    private static final CommandSpec PUBLISH =
-            CommandSpec.named("publish", 3).flags(CommandFlag.MAY_REPLICATE).container();
-    private static final CommandSpec EXEC =
-            CommandSpec.named("exec", 1).flags(CommandFlag.EXECUTES).container();
+    private static final CommandSpec GET = Group.GENERIC
+            .command("get", 2, "1.0.0", "")
+            .flags(CommandFlag.READONLY)
+            .container();
+    private static final CommandSpec SET = Group.GENERIC
+            .command("set", 3, "1.0.0", "")
+            .flags(CommandFlag.WRITE)
+            .container();
+    private static final CommandSpec PUBLISH = Group.GENERIC
+            .command("publish", 3, "1.0.0", "")
+            .flags(CommandFlag.MAY_REPLICATE)
+            .container();
+    private static final CommandSpec EXEC = Group.GENERIC
+            .command("exec", 1, "1.0.0", "")
+            .flags(CommandFlag.EXECUTES)
+            .container();
 
     private final PauseGate gate = new PauseGate();
 

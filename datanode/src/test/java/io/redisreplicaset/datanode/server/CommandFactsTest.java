@@ -2,10 +2,11 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.Argument;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.KeySpec;
-import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What the node's commands are, held to what Redis says of its own.
@@ -24,7 +26,7 @@ final class CommandFactsTest {
 
     private static List<CommandSpec> all() {
         List<CommandSpec> all = new ArrayList<>();
-        for (CommandSpec spec : DataNode.commands().all()) {
+        for (CommandSpec spec : AllCommands.table().all()) {
             all.add(spec);
             all.addAll(spec.subcommands().values());
         }
@@ -37,7 +39,7 @@ final class CommandFactsTest {
                 .map(CommandFlag::wireName)
                 .sorted()
                 .collect(Collectors.joining(" "));
-        KeySpec.Range keys = Objects.requireNonNullElse(spec.fixedKeys(), new KeySpec.Range(0, 0, 0));
+        CommandSpec.FixedKeys keys = spec.fixedKeys();
         return String.join(
                 "\t",
                 spec.name(),
@@ -79,9 +81,8 @@ final class CommandFactsTest {
     @Test
     void every_command_says_what_it_does() {
         for (CommandSpec spec : all()) {
-            assertThat(spec.summary()).as(spec.name()).isNotEmpty().endsWith(".");
-            assertThat(spec.since()).as(spec.name()).matches("\\d+\\.\\d+\\.\\d+");
-            assertThat(spec.group()).as(spec.name()).isNotEmpty();
+            assertThat(spec.manual().summary()).as(spec.name()).isNotEmpty().endsWith(".");
+            assertThat(spec.manual().since()).as(spec.name()).matches("\\d+\\.\\d+\\.\\d+");
         }
     }
 
@@ -104,12 +105,17 @@ final class CommandFactsTest {
     }
 
     @Test
-    void the_engine_of_other_tests_has_the_same_commands() {
-        Set<String> theirs = new TreeSet<>();
-        EngineUnderTest.everyCommand().all().forEach(spec -> theirs.add(spec.name()));
-        Set<String> ours = new TreeSet<>();
-        DataNode.commands().all().forEach(spec -> ours.add(spec.name()));
+    void every_key_among_the_arguments_has_its_key_spec() {
+        for (CommandSpec spec : all()) {
+            assertThat(withParts(spec.manual().arguments()))
+                    .as(spec.name())
+                    .allMatch(argument -> argument.keySpec() < 0
+                            || argument.keySpec() < spec.keys().size()
+                            || spec.keys().getFirst() instanceof KeySpec.FixedOrAfterOption);
+        }
+    }
 
-        assertThat(theirs).isEqualTo(ours);
+    private static Stream<Argument> withParts(List<Argument> arguments) {
+        return arguments.stream().flatMap(each -> Stream.concat(Stream.of(each), withParts(each.parts())));
     }
 }

@@ -1,15 +1,14 @@
 package io.redisreplicaset.datanode.command.acl;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.acl.Denial;
 import io.redisreplicaset.datanode.acl.KnownCommand;
-import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.Rules;
@@ -18,6 +17,8 @@ import io.redisreplicaset.datanode.acl.Users;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
+import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -36,32 +37,93 @@ public final class AclCommands {
     private AclCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(named("acl", -2)
-                .docs("server", "6.0.0", "Users, and what they may do.")
-                .sub(open("cat", -2, "The categories, or the commands of one."), AclCommands::categories)
-                .sub(admin("deluser", -3, "Removes users."), AclCommands::deleteUsers)
-                .sub(admin("dryrun", -4, "Whether a user may run a command, without running it."), AclCommands::dryRun)
-                .sub(open("genpass", -2, "A password that nobody can guess."), AclCommands::newPassword)
-                .sub(admin("getuser", 3, "What is said of one user."), AclReports::user)
-                .sub(named("help", 2).flags(LOADING, STALE).docs("server", "6.0.0", "ACL HELP."), AclReports::help)
-                .sub(admin("list", 2, "All users with their rules."), in -> users(in, User::line))
-                .sub(admin("load", 2, "Reads the file of users again."), AclCommands::load)
-                .sub(admin("log", -2, "What was refused lately."), AclReports::log)
-                .sub(admin("save", 2, "Writes the users into their file."), AclCommands::save)
-                .sub(admin("setuser", -3, "Makes or changes a user."), AclCommands::setUser)
-                .sub(admin("users", 2, "The names of all users."), in -> users(in, User::name))
+        table.add(Group.SERVER
+                .command("acl", -2, "6.0.0", "Users, and what they may do.")
                 .sub(
-                        open("whoami", 2, "The user of this connection."),
+                        named("cat", -2, "6.0.0", "The categories, or the commands of one.")
+                                .arguments("[categoryname]")
+                                .help("[<category>]", "All categories, or the commands of one.")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE),
+                        AclCommands::categories)
+                .sub(
+                        named("deluser", -3, "6.0.0", "Removes users.")
+                                .arguments("username...")
+                                .help("<username> [<username> ...]", "Remove users, and close their connections.")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclCommands::deleteUsers)
+                .sub(
+                        named("dryrun", -4, "7.0.0", "Whether a user may run a command, without running it.")
+                                .arguments("username command [arg...]")
+                                .help(
+                                        "<username> <command> [<arg> ...]",
+                                        "Whether a user may run a command; it is not run.")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclCommands::dryRun)
+                .sub(
+                        named("getuser", 3, "6.0.0", "What is said of one user.")
+                                .arguments("username")
+                                .help("<username>", "What a user may do.")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclReports::user)
+                .sub(
+                        named("genpass", -2, "6.0.0", "A password that nobody can guess.")
+                                .arguments("[bits:integer]")
+                                .help(
+                                        "[<bits>]",
+                                        "A password that nobody can guess, of 256 bits or as many as are wanted.")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE),
+                        AclCommands::newPassword)
+                .sub(
+                        named("list", 2, "6.0.0", "All users with their rules.")
+                                .help("", "All users as rules.")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        in -> users(in, User::line))
+                .sub(
+                        named("load", 2, "6.0.0", "Reads the file of users again.")
+                                .help("", "Read the users from their file.")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclCommands::load)
+                .sub(
+                        named("log", -2, "6.0.0", "What was refused lately.")
+                                .arguments("[operation(count:integer|RESET)]")
+                                .help("[<count> | RESET]")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclReports::log)
+                .sub(
+                        named("save", 2, "6.0.0", "Writes the users into their file.")
+                                .help("", "Write the users into their file.")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclCommands::save)
+                .sub(
+                        named("setuser", -3, "6.0.0", "Makes or changes a user.")
+                                .arguments("username [rule...]")
+                                .help("<username> <attribute> [<attribute> ...]", "Make a user, or change one.")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        AclCommands::setUser)
+                .sub(
+                        named("users", 2, "6.0.0", "The names of all users.")
+                                .help("")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        in -> users(in, User::name))
+                .sub(
+                        named("whoami", 2, "6.0.0", "The user of this connection.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE),
                         in -> in.reply().bulk(RuleText.bytes(in.client().user().name())))
+                .sub(HelpText.since("6.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder open(String name, int arity, String summary) {
-        return named(name, arity).flags(NOSCRIPT, LOADING, STALE).docs("server", "6.0.0", summary);
-    }
-
-    private static CommandSpec.Builder admin(String name, int arity, String summary) {
-        return open(name, arity, summary).flags(ADMIN);
     }
 
     static ErrorReply tooMany(Invocation in) {
@@ -98,7 +160,7 @@ public final class AclCommands {
             if (category == null) {
                 throw new ErrorReply("ERR Unknown category '" + in.text(2) + "'");
             }
-            for (KnownCommand command : KnownCommands.all()) {
+            for (KnownCommand command : in.node().access().users().commands().all()) {
                 boolean isHere = in.isAtSentinel() || !command.name().startsWith("sentinel");
                 if (isHere && command.categories().contains(category)) {
                     words.add(command.name());

@@ -5,7 +5,6 @@ import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.Rules;
 import io.redisreplicaset.datanode.acl.Selector;
 import io.redisreplicaset.datanode.acl.User;
-import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.FloatText;
@@ -84,34 +83,5 @@ final class AclReports {
         reply.decimal(FloatText.text((in.nowMillis() - entry.unixMillis()) / 1000.0));
         reply.bulk("client-info");
         reply.bulk(entry.client());
-    }
-
-    static void help(Invocation in) {
-        HelpText.reply(in, """
-                CAT [<category>]
-                    All categories, or the commands of one.
-                DELUSER <username> [<username> ...]
-                    Remove users, and close their connections.
-                DRYRUN <username> <command> [<arg> ...]
-                    Whether a user may run a command; it is not run.
-                GETUSER <username>
-                    What a user may do.
-                GENPASS [<bits>]
-                    A password that nobody can guess, of 256 bits or as many as are wanted.
-                LIST
-                    All users as rules.
-                LOAD
-                    Read the users from their file.
-                LOG [<count> | RESET]
-                    What was refused lately.
-                SAVE
-                    Write the users into their file.
-                SETUSER <username> <attribute> [<attribute> ...]
-                    Make a user, or change one.
-                USERS
-                    The names of all users.
-                WHOAMI
-                    The user of this connection.
-                """);
     }
 }

@@ -24,8 +24,8 @@ public final class ProfileUsers {
     }
 
     /// Finds wrong rules, and changes nothing.
-    public static void check(Profile profile) throws ConfigException {
-        define(new Users(() -> false), profile);
+    public static void check(Users users, Profile profile) throws ConfigException {
+        define(new Users(users.commands(), () -> false), profile);
     }
 
     /// Goes from one profile to the next. A connection is closed only where its user or its channel is gone.

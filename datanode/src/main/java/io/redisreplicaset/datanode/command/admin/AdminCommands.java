@@ -11,11 +11,11 @@ import static io.redisreplicaset.datanode.command.CommandFlag.NO_MULTI;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.NodeControl;
 import io.redisreplicaset.datanode.command.Parking;
@@ -29,43 +29,84 @@ public final class AdminCommands {
     private AdminCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(admin("info", -1, "1.0.0", "What the server knows of itself.")
+        table.add(Group.SERVER
+                .command("info", -1, "1.0.0", "What the server knows of itself.")
+                .arguments("[section...]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
                 .flags(LOADING, STALE)
+                .categories(Category.DANGEROUS)
                 .runs(AdminCommands::info));
-        table.add(admin("dbsize", 1, "1.0.0", "How many keys the database has.")
+        table.add(Group.SERVER
+                .command("dbsize", 1, "1.0.0", "How many keys the database has.")
+                .complexity("O(1)")
+                .hints("request_policy:all_shards", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
+                .categories(Category.KEYSPACE)
                 .runs(in -> in.reply().integer(in.database().size())));
-        table.add(admin("flushdb", -1, "1.0.0", "Deletes all keys of the database.")
-                .flags(FREES_MEMORY, WRITE)
+        table.add(Group.SERVER
+                .command("flushdb", -1, "1.0.0", "Deletes all keys of the database.")
+                .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
+                .complexity("O(N)")
+                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                .flags(WRITE, FREES_MEMORY)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::flushDb));
-        table.add(admin("flushall", -1, "1.0.0", "Deletes all keys of all databases.")
-                .flags(FREES_MEMORY, WRITE)
+        table.add(Group.SERVER
+                .command("flushall", -1, "1.0.0", "Deletes all keys of all databases.")
+                .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
+                .complexity("O(N)")
+                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                .flags(WRITE, FREES_MEMORY)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::flushAll));
-        table.add(admin("swapdb", 3, "4.0.0", "Lets two databases trade places.")
+        table.add(Group.SERVER
+                .command("swapdb", 3, "4.0.0", "Lets two databases trade places.")
+                .arguments("index1:integer index2:integer")
+                .complexity("O(N)")
                 .flags(WRITE, FAST)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::swapDb));
-        table.add(admin("time", 1, "2.6.0", "The server's clock.")
+        table.add(Group.SERVER
+                .command("time", 1, "2.6.0", "The server's clock.")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
                 .runs(AdminCommands::time));
-        table.add(admin("save", 1, "1.0.0", "Writes the data to disk; everyone waits.")
+        table.add(Group.SERVER
+                .command("save", 1, "1.0.0", "Writes the data to disk; everyone waits.")
+                .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> {
                     in.node().snapshots().saveNow();
                     in.reply().ok();
                 }));
-        table.add(admin("bgsave", -1, "1.0.0", "Writes the data to disk in the background.")
+        table.add(Group.SERVER
+                .command("bgsave", -1, "1.0.0", "Writes the data to disk in the background.")
+                .arguments("[SCHEDULE@3.2.2]")
+                .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(AdminCommands::bgSave));
-        table.add(admin("bgrewriteaof", 1, "1.0.0", "Writes the append-only file anew, in the background.")
+        table.add(Group.SERVER
+                .command("bgrewriteaof", 1, "1.0.0", "Writes the append-only file anew, in the background.")
+                .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(in -> in.reply().simple(in.node().appendOnly().rewrite(in.isInTransaction()))));
-        table.add(admin("lastsave", 1, "1.0.0", "When the data was last written to disk.")
+        table.add(Group.SERVER
+                .command("lastsave", 1, "1.0.0", "When the data was last written to disk.")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
+                .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.reply().integer(in.node().snapshots().lastSaveSeconds())));
-        table.add(admin("shutdown", -1, "1.0.0", "Stops the server.")
+        table.add(Group.SERVER
+                .command("shutdown", -1, "1.0.0", "Stops the server.")
+                .arguments("[nosave_save(NOSAVE|SAVE)] [NOW@7.0.0] [FORCE@7.0.0] [ABORT@7.0.0]")
+                .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
                 .runs(AdminCommands::shutdown));
-        table.add(admin("monitor", 1, "1.0.0", "Shows every command that the server runs.")
+        table.add(Group.SERVER
+                .command("monitor", 1, "1.0.0", "Shows every command that the server runs.")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .runs(in -> {
                     in.client().monitor(true);
@@ -80,10 +121,6 @@ public final class AdminCommands {
         MemoryCommands.register(table);
         ModuleCommands.register(table);
         DebugCommands.register(table);
-    }
-
-    static CommandSpec.Builder admin(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("server", since, summary);
     }
 
     private static void info(Invocation in) {

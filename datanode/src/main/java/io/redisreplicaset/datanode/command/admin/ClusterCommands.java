@@ -1,74 +1,213 @@
 package io.redisreplicaset.datanode.command.admin;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.NO_ASYNC_LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandFlag;
+import io.redisreplicaset.datanode.acl.Category;
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
-import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.Group;
+import io.redisreplicaset.datanode.command.HelpText;
 
 /// CLUSTER and its relatives: clients ask so whether the keys are spread over several masters, and know this answer for
 /// a no.
 final class ClusterCommands {
-    private static final CommandFlag[] ASKS = {STALE};
-    private static final CommandFlag[] ASKS_AS_ADMIN = {ADMIN, STALE};
-    private static final CommandFlag[] STEERS = {ADMIN, STALE, NO_ASYNC_LOADING};
-
-    private final CommandSpec.Builder cluster = named("cluster", -2).docs("cluster", "3.0.0", "There is none.");
+    private static final String REFUSED = "Is refused: there is no cluster.";
+    private static final CommandHandler REFUSE = _ -> {
+        throw new ErrorReply("ERR This instance has cluster support disabled");
+    };
 
     private ClusterCommands() {}
 
     static void register(CommandTable table) {
-        ClusterCommands commands = new ClusterCommands();
-        commands.add("addslots", -3, STEERS);
-        commands.add("addslotsrange", -4, STEERS);
-        commands.add("bumpepoch", 2, STEERS);
-        commands.add("count-failure-reports", 3, ASKS_AS_ADMIN);
-        commands.add("countkeysinslot", 3, ASKS);
-        commands.add("delslots", -3, STEERS);
-        commands.add("delslotsrange", -4, STEERS);
-        commands.add("failover", -2, STEERS);
-        commands.add("flushslots", 2, STEERS);
-        commands.add("forget", 3, STEERS);
-        commands.add("getkeysinslot", 4, ASKS);
-        commands.add("help", 2, LOADING, STALE);
-        commands.add("info", 2, ASKS);
-        commands.add("keyslot", 3, ASKS);
-        commands.add("links", 2, ASKS);
-        commands.add("meet", -4, STEERS);
-        commands.add("myid", 2, ASKS);
-        commands.add("nodes", 2, ASKS);
-        commands.add("replicas", 3, ASKS_AS_ADMIN);
-        commands.add("replicate", 3, STEERS);
-        commands.add("reset", -2, ADMIN, STALE, NOSCRIPT);
-        commands.add("saveconfig", 2, STEERS);
-        commands.add("set-config-epoch", 3, STEERS);
-        commands.add("setslot", -4, STEERS);
-        commands.add("shards", 2, ASKS);
-        commands.add("slaves", 3, ASKS_AS_ADMIN);
-        commands.add("slots", 2, ASKS);
-        table.add(commands.cluster.container());
-        table.add(refused("asking", 1, FAST).runs(ClusterCommands::refuse));
-        table.add(refused("readonly", 1, FAST, LOADING, STALE).runs(ClusterCommands::refuse));
-        table.add(refused("readwrite", 1, FAST, LOADING, STALE).runs(ClusterCommands::refuse));
+        table.add(cluster());
+        table.add(Group.CLUSTER
+                .command("asking", 1, "3.0.0", REFUSED)
+                .complexity("O(1)")
+                .flags(FAST)
+                .categories(Category.CONNECTION)
+                .runs(REFUSE));
+        table.add(Group.CLUSTER
+                .command("readonly", 1, "3.0.0", REFUSED)
+                .complexity("O(1)")
+                .flags(LOADING, STALE, FAST)
+                .categories(Category.CONNECTION)
+                .runs(REFUSE));
+        table.add(Group.CLUSTER
+                .command("readwrite", 1, "3.0.0", REFUSED)
+                .complexity("O(1)")
+                .flags(LOADING, STALE, FAST)
+                .categories(Category.CONNECTION)
+                .runs(REFUSE));
     }
 
-    private void add(String name, int arity, CommandFlag... flags) {
-        cluster.sub(refused(name, arity, flags), ClusterCommands::refuse);
-    }
-
-    private static CommandSpec.Builder refused(String name, int arity, CommandFlag... flags) {
-        return named(name, arity).flags(flags).docs("cluster", "3.0.0", "Is refused: there is no cluster.");
-    }
-
-    private static void refuse(Invocation in) {
-        throw new ErrorReply("ERR This instance has cluster support disabled");
+    private static CommandSpec cluster() {
+        return Group.CLUSTER
+                .command("cluster", -2, "3.0.0", "There is none.")
+                .sub(
+                        named("addslots", -3, "3.0.0", REFUSED)
+                                .arguments("slot:integer...")
+                                .complexity("O(N)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("addslotsrange", -4, "7.0.0", REFUSED)
+                                .arguments("start-slot_end-slot(start-slot:integer end-slot:integer)...")
+                                .complexity("O(N)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("bumpepoch", 2, "3.0.0", REFUSED)
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("count-failure-reports", 3, "3.0.0", REFUSED)
+                                .arguments("node-id")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output")
+                                .flags(ADMIN, STALE),
+                        REFUSE)
+                .sub(
+                        named("countkeysinslot", 3, "3.0.0", REFUSED)
+                                .arguments("slot:integer")
+                                .complexity("O(1)")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(
+                        named("delslots", -3, "3.0.0", REFUSED)
+                                .arguments("slot:integer...")
+                                .complexity("O(N)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("delslotsrange", -4, "7.0.0", REFUSED)
+                                .arguments("start-slot_end-slot(start-slot:integer end-slot:integer)...")
+                                .complexity("O(N)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("failover", -2, "3.0.0", REFUSED)
+                                .arguments("[options(FORCE|TAKEOVER)]")
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("flushslots", 2, "3.0.0", REFUSED)
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("forget", 3, "3.0.0", REFUSED)
+                                .arguments("node-id")
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("getkeysinslot", 4, "3.0.0", REFUSED)
+                                .arguments("slot:integer count:integer")
+                                .complexity("O(log(N))")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(HelpText.since("5.0.0"), REFUSE)
+                .sub(
+                        named("info", 2, "3.0.0", REFUSED)
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(
+                        named("keyslot", 3, "3.0.0", REFUSED)
+                                .arguments("key:string")
+                                .complexity("O(N)")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(
+                        named("links", 2, "7.0.0", REFUSED)
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(
+                        named("meet", -4, "3.0.0", REFUSED)
+                                .arguments("ip port:integer [cluster_bus_port:integer@4.0.0]")
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(named("myid", 2, "3.0.0", REFUSED).complexity("O(1)").flags(STALE), REFUSE)
+                .sub(
+                        named("nodes", 2, "3.0.0", REFUSED)
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(
+                        named("replicas", 3, "5.0.0", REFUSED)
+                                .arguments("node-id")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(ADMIN, STALE),
+                        REFUSE)
+                .sub(
+                        named("replicate", 3, "3.0.0", REFUSED)
+                                .arguments("node-id")
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("reset", -2, "3.0.0", REFUSED)
+                                .arguments("[hard_soft(HARD|SOFT)]")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, STALE),
+                        REFUSE)
+                .sub(
+                        named("saveconfig", 2, "3.0.0", REFUSED)
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("set-config-epoch", 3, "3.0.0", REFUSED)
+                                .arguments("config-epoch:integer")
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("setslot", -4, "3.0.0", REFUSED)
+                                .arguments(
+                                        "slot:integer subcommand(IMPORTING=node-id|MIGRATING=node-id|NODE=node-id|STABLE)")
+                                .complexity("O(1)")
+                                .flags(ADMIN, STALE, NO_ASYNC_LOADING),
+                        REFUSE)
+                .sub(
+                        named("shards", 2, "7.0.0", REFUSED)
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
+                .sub(
+                        named("slaves", 3, "3.0.0", REFUSED)
+                                .arguments("node-id")
+                                .complexity("O(1)")
+                                .deprecated("5.0.0", "CLUSTER REPLICAS")
+                                .hints("nondeterministic_output")
+                                .flags(ADMIN, STALE),
+                        REFUSE)
+                .sub(
+                        named("slots", 2, "3.0.0", REFUSED)
+                                .complexity("O(N)")
+                                .deprecated("7.0.0", "CLUSTER SHARDS")
+                                .hints("nondeterministic_output")
+                                .flags(STALE),
+                        REFUSE)
+                .container();
     }
 }

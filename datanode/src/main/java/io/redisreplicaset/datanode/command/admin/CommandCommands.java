@@ -1,19 +1,18 @@
 package io.redisreplicaset.datanode.command.admin;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.acl.Category;
-import io.redisreplicaset.datanode.acl.KeyAccess;
-import io.redisreplicaset.datanode.acl.KnownCommand;
-import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
@@ -22,36 +21,75 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// COMMAND: what commands there are, told from the same facts that the server runs by.
 final class CommandCommands {
+    private record FoundKey(int at, KeyUse use) {}
+
     private CommandCommands() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("command", -1, "2.8.13", "The commands of the server.")
+        table.add(Group.SERVER
+                .command("command", -1, "2.8.13", "The commands of the server.")
+                .help("", "The facts of all commands.")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
                 .flags(LOADING, STALE)
+                .categories(Category.CONNECTION)
                 .sub(
-                        open("count", 2),
+                        named("count", 2, "2.8.13", "How many commands there are.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(LOADING, STALE)
+                                .categories(Category.CONNECTION),
                         in -> in.reply().integer(in.commands().all().size()))
-                .sub(open("info", -2), CommandCommands::info)
-                .sub(open("docs", -2), CommandCommands::docs)
-                .sub(open("list", -2), CommandCommands::list)
-                .sub(open("getkeys", -4), in -> getKeys(in, false))
-                .sub(open("getkeysandflags", -4), in -> getKeys(in, true))
-                .sub(open("help", 2), CommandCommands::help)
+                .sub(
+                        named("list", -2, "7.0.0", "The names of all commands, or of some.")
+                                .arguments(
+                                        "[FILTERBY=filterby(MODULE=module-name|ACLCAT=category|PATTERN=pattern:pattern)]")
+                                .help("", "Their names; FILTERBY MODULE, ACLCAT or PATTERN chooses some.")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output_order")
+                                .flags(LOADING, STALE)
+                                .categories(Category.CONNECTION),
+                        CommandCommands::list)
+                .sub(
+                        named("info", -2, "2.8.13", "The facts of some or all commands.")
+                                .arguments("[command-name...]")
+                                .help("[<command-name> ...]")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output_order")
+                                .flags(LOADING, STALE)
+                                .categories(Category.CONNECTION),
+                        CommandCommands::info)
+                .sub(
+                        named("docs", -2, "7.0.0", "The documentation of some or all commands.")
+                                .arguments("[command-name...]")
+                                .help("[<command-name> ...]")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output_order")
+                                .flags(LOADING, STALE)
+                                .categories(Category.CONNECTION),
+                        CommandCommands::docs)
+                .sub(
+                        named("getkeys", -4, "2.8.13", "Which of the arguments are keys.")
+                                .help("<full-command>")
+                                .complexity("O(N)")
+                                .flags(LOADING, STALE)
+                                .categories(Category.CONNECTION),
+                        in -> getKeys(in, false))
+                .sub(
+                        named("getkeysandflags", -4, "7.0.0", "Which arguments are keys, and what becomes of each.")
+                                .help("<full-command>", "The same, with what becomes of each key.")
+                                .complexity("O(N)")
+                                .flags(LOADING, STALE)
+                                .categories(Category.CONNECTION),
+                        in -> getKeys(in, true))
+                .sub(HelpText.since("5.0.0").categories(Category.CONNECTION), HelpText.OF_SUBCOMMANDS)
                 .runs(CommandCommands::all));
-    }
-
-    private static CommandSpec.Builder open(String name, int arity) {
-        return named(name, arity)
-                .flags(LOADING, STALE)
-                .docs("server", "2.8.13", "COMMAND " + name.toUpperCase(Locale.ROOT) + ".");
     }
 
     private static void all(Invocation in) {
@@ -81,11 +119,6 @@ final class CommandCommands {
         int bar = name.indexOf('|');
         CommandSpec spec = in.commands().named(bar < 0 ? name : name.substring(0, bar));
         return spec == null || bar < 0 ? spec : spec.subcommand(name.substring(bar + 1));
-    }
-
-    static Collection<Category> categoriesOf(CommandSpec spec) {
-        KnownCommand known = KnownCommands.named(spec.name());
-        return known == null ? Set.of() : new TreeSet<>(known.categories());
     }
 
     private static void docs(Invocation in) {
@@ -127,7 +160,7 @@ final class CommandCommands {
             case "module" -> spec -> false;
             case "aclcat" -> {
                 Category category = Category.named(in.text(4));
-                yield spec -> category != null && categoriesOf(spec).contains(category);
+                yield spec -> category != null && spec.categories().contains(category);
             }
             case "pattern" -> {
                 byte[] pattern = in.bytes(4);
@@ -149,8 +182,7 @@ final class CommandCommands {
         }
         CommandSpec sub = in.count() > 3 ? spec.subcommand(in.text(3)) : null;
         CommandSpec facts = sub == null ? spec : sub;
-        List<KeyUse> uses = CommandManual.of(facts.name()).keys();
-        if (facts.keys().isEmpty() || (!uses.isEmpty() && uses.stream().allMatch(KeyUse::isNoKey))) {
+        if (facts.keys().stream().allMatch(keys -> keys.use() == KeyUse.NO_KEY)) {
             throw new ErrorReply("ERR The command has no key arguments");
         }
         byte[][] words = new byte[in.count() - 2][];
@@ -158,60 +190,20 @@ final class CommandCommands {
         if (!facts.takes(words.length)) {
             throw new ErrorReply("ERR Invalid number of arguments specified for command");
         }
-        Request request = Request.of(words);
-        List<Integer> places = new ArrayList<>();
-        facts.findKeys(request, places::add);
-        if (places.isEmpty() && !facts.has(CommandFlag.NO_MANDATORY_KEYS)) {
+        List<FoundKey> keys = new ArrayList<>();
+        facts.findKeyUses(Request.of(words), (use, at) -> keys.add(new FoundKey(at, use)));
+        if (keys.isEmpty() && !facts.has(CommandFlag.NO_MANDATORY_KEYS)) {
             throw new ErrorReply("ERR Invalid arguments specified for command");
         }
-        in.reply().array(places.size());
-        for (int place : places) {
+        in.reply().array(keys.size());
+        for (FoundKey key : keys) {
             if (withFlags) {
                 in.reply().array(2);
             }
-            in.reply().bulk(words[place]);
+            in.reply().bulk(words[key.at()]);
             if (withFlags) {
-                CommandReplies.flags(in.reply(), flags(facts, uses, request, place == places.getFirst()));
+                CommandReplies.flags(in.reply(), key.use().flags());
             }
         }
-    }
-
-    private static List<String> flags(CommandSpec spec, List<KeyUse> uses, Request request, boolean isFirst) {
-        KnownCommand known = KnownCommands.named(spec.name());
-        KeyAccess chosen = known == null ? null : known.accessByOptions(request);
-        if (chosen != null) {
-            return flags(chosen);
-        }
-        // No command treats its keys in more than two ways: the first key in one, all others in the other.
-        return uses.isEmpty() ? List.of() : (isFirst ? uses.getFirst() : uses.getLast()).flagsOfKey();
-    }
-
-    /// Of commands whose options decide. What such a one writes takes the place of what there was.
-    private static List<String> flags(KeyAccess access) {
-        return switch (access) {
-            case NONE -> List.of();
-            case READ -> List.of("RO", "access");
-            case WRITE -> List.of("OW", "update");
-            case READ_AND_WRITE -> List.of("RW", "access", "update");
-        };
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                (no subcommand)
-                    The facts of all commands.
-                COUNT
-                    How many commands there are.
-                LIST
-                    Their names; FILTERBY MODULE, ACLCAT or PATTERN chooses some.
-                INFO [<command-name> ...]
-                    The facts of some or all commands.
-                DOCS [<command-name> ...]
-                    The documentation of some or all commands.
-                GETKEYS <full-command>
-                    Which of the arguments are keys.
-                GETKEYSANDFLAGS <full-command>
-                    The same, with what becomes of each key.
-                """);
     }
 }

@@ -1,14 +1,15 @@
 package io.redisreplicaset.datanode.command.admin;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.config.Directive;
@@ -19,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /// CONFIG GET, SET, REWRITE and RESETSTAT.
@@ -27,24 +27,40 @@ final class ConfigCommands {
     private ConfigCommands() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("config", -2, "2.0.0", "Settings.")
-                .sub(admin("get", -3), ConfigCommands::get)
-                .sub(admin("set", -4), ConfigCommands::set)
-                .sub(admin("rewrite", 2), in -> {
-                    in.node().config().rewrite();
-                    in.reply().ok();
-                })
-                .sub(admin("resetstat", 2), ConfigCommands::resetStat)
+        table.add(Group.SERVER
+                .command("config", -2, "2.0.0", "Settings.")
                 .sub(
-                        named("help", 2).flags(LOADING, STALE).docs("server", "5.0.0", "CONFIG HELP."),
-                        ConfigCommands::help)
+                        named("get", -3, "2.0.0", "The settings whose names match; there may be several patterns.")
+                                .arguments("parameter(parameter)...")
+                                .help("<pattern>")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        ConfigCommands::get)
+                .sub(
+                        named("set", -4, "2.0.0", "Put settings in force, all or none.")
+                                .arguments("parameter_value(parameter value)...")
+                                .help("<directive> <value>")
+                                .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        ConfigCommands::set)
+                .sub(
+                        named("resetstat", 2, "2.0.0", "Set the counters of INFO to zero.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        ConfigCommands::resetStat)
+                .sub(
+                        named("rewrite", 2, "2.8.0", "Write the settings in force into the configuration file.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        in -> {
+                            in.node().config().rewrite();
+                            in.reply().ok();
+                        })
+                .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder admin(String name, int arity) {
-        return named(name, arity)
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE)
-                .docs("server", "2.0.0", "CONFIG " + name.toUpperCase(Locale.ROOT) + ".");
     }
 
     private static void get(Invocation in) {
@@ -97,18 +113,5 @@ final class ConfigCommands {
             spec.subcommands().values().forEach(sub -> sub.stats().reset());
         }
         in.reply().ok();
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                GET <pattern>
-                    The settings whose names match; there may be several patterns.
-                SET <directive> <value>
-                    Put settings in force, all or none.
-                RESETSTAT
-                    Set the counters of INFO to zero.
-                REWRITE
-                    Write the settings in force into the configuration file.
-                """);
     }
 }

@@ -7,6 +7,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Parking;
@@ -34,7 +35,9 @@ final class DebugCommands {
     private DebugCommands() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("debug", -2, "1.0.0", "Looks inside the server; for tests.")
+        table.add(Group.SERVER
+                .command("debug", -2, "1.0.0", "Looks inside the server; for tests.")
+                .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .runs(DebugCommands::run));
     }

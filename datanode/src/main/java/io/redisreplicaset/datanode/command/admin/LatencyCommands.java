@@ -1,14 +1,15 @@
 package io.redisreplicaset.datanode.command.admin;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.LatencyHistogram;
@@ -27,23 +28,58 @@ final class LatencyCommands {
     private LatencyCommands() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("latency", -2, "2.8.13", "What clients had to wait for.")
-                .sub(admin("history", 3, "The latest spikes of one kind."), LatencyCommands::history)
-                .sub(admin("latest", 2, "The latest spike of each kind."), LatencyCommands::latest)
-                .sub(admin("graph", 3, "The spikes of one kind, drawn."), LatencyCommands::graph)
+        table.add(Group.SERVER
+                .command("latency", -2, "2.8.13", "What clients had to wait for.")
                 .sub(
-                        admin("doctor", 2, "What the spikes may come from."),
+                        named("doctor", 2, "2.8.13", "What the spikes may come from.")
+                                .help("", "What the spikes may come from, and what can be done.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         in -> in.reply().verbatim("txt", LatencyDoctor.report(in.node(), in.nowMillis())))
-                .sub(admin("reset", -2, "Forgets spikes."), LatencyCommands::reset)
-                .sub(admin("histogram", -2, "How long commands took."), LatencyCommands::histogram)
                 .sub(
-                        named("help", 2).flags(LOADING, STALE).docs("server", "2.8.13", "LATENCY HELP."),
-                        LatencyCommands::help)
+                        named("graph", 3, "2.8.13", "The spikes of one kind, drawn.")
+                                .arguments("event")
+                                .help("<event>", "The latest spikes of a kind, drawn.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        LatencyCommands::graph)
+                .sub(
+                        named("history", 3, "2.8.13", "The latest spikes of one kind.")
+                                .arguments("event")
+                                .help("<event>", "The latest spikes of a kind: Unix time and milliseconds.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        LatencyCommands::history)
+                .sub(
+                        named("latest", 2, "2.8.13", "The latest spike of each kind.")
+                                .help("", "The latest spike of each kind, and the longest.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        LatencyCommands::latest)
+                .sub(
+                        named("reset", -2, "2.8.13", "Forgets spikes.")
+                                .arguments("[event...]")
+                                .help("[<event> ...]", "Forget all spikes, or those of some kinds.")
+                                .complexity("O(1)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        LatencyCommands::reset)
+                .sub(
+                        named("histogram", -2, "7.0.0", "How long commands took.")
+                                .arguments("['COMMAND'...]")
+                                .help(
+                                        "[COMMAND ...]",
+                                        "How many calls of each command took how long at most, in microseconds.")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE),
+                        LatencyCommands::histogram)
+                .sub(HelpText.since("2.8.13"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder admin(String name, int arity, String summary) {
-        return named(name, arity).flags(ADMIN, NOSCRIPT, LOADING, STALE).docs("server", "2.8.13", summary);
     }
 
     private static void history(Invocation in) {
@@ -131,22 +167,5 @@ final class LatencyCommands {
         });
         reply.mapBehind(mark, lines[0]);
         return 1;
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                DOCTOR
-                    What the spikes may come from, and what can be done.
-                GRAPH <event>
-                    The latest spikes of a kind, drawn.
-                HISTORY <event>
-                    The latest spikes of a kind: Unix time and milliseconds.
-                LATEST
-                    The latest spike of each kind, and the longest.
-                RESET [<event> ...]
-                    Forget all spikes, or those of some kinds.
-                HISTOGRAM [COMMAND ...]
-                    How many calls of each command took how long at most, in microseconds.
-                """);
     }
 }

@@ -4,6 +4,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Release;
 import java.util.SplittableRandom;
@@ -17,7 +18,9 @@ final class LolwutCommand {
     private LolwutCommand() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("lolwut", -1, "5.0.0", "A picture, and the version of the server.")
+        table.add(Group.SERVER
+                .command("lolwut", -1, "5.0.0", "A picture, and the version of the server.")
+                .arguments("[VERSION=version:integer]")
                 .flags(READONLY, FAST)
                 .runs(LolwutCommand::run));
     }

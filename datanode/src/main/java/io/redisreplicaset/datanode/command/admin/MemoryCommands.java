@@ -1,14 +1,14 @@
 package io.redisreplicaset.datanode.command.admin;
 
-import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
-import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.MemoryFacts;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 
@@ -20,23 +20,49 @@ final class MemoryCommands {
     private MemoryCommands() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("memory", -2, "4.0.0", "What keys cost in memory.")
+        table.add(Group.SERVER
+                .command("memory", -2, "4.0.0", "What keys cost in memory.")
                 .sub(
-                        named("usage", -3)
-                                .flags(READONLY)
-                                .keys(2, 2, 1)
-                                .docs("server", "4.0.0", "Bytes that a key and its value take."),
-                        MemoryCommands::usage)
-                .sub(named("stats", 2).docs("server", "4.0.0", "Where the memory has gone."), MemoryStats::reply)
-                .sub(
-                        named("doctor", 2).docs("server", "4.0.0", "What is odd about the use of memory."),
+                        named("doctor", 2, "4.0.0", "What is odd about the use of memory.")
+                                .help("", "What is odd about the memory of the node, and what can be done.")
+                                .complexity("O(1)")
+                                .hints(
+                                        "nondeterministic_output",
+                                        "request_policy:all_shards",
+                                        "response_policy:special"),
                         in -> in.reply().verbatim("txt", MemoryDoctor.report(in.node())))
-                .sub(named("purge", 2).docs("server", "4.0.0", "Gives free memory back."), MemoryCommands::purge)
                 .sub(
-                        named("malloc-stats", 2).docs("server", "4.0.0", "What the allocator knows of itself."),
+                        named("malloc-stats", 2, "4.0.0", "What the allocator knows of itself.")
+                                .help("")
+                                .hints(
+                                        "nondeterministic_output",
+                                        "request_policy:all_shards",
+                                        "response_policy:special"),
                         in -> in.reply()
                                 .verbatim("txt", allocator(in.node().control().memory())))
-                .sub(named("help", 2).flags(LOADING, STALE).docs("server", "4.0.0", "Help."), MemoryCommands::help)
+                .sub(
+                        named("purge", 2, "4.0.0", "Gives free memory back.")
+                                .help("", "Close holes between the data now, and give what is free back to the system.")
+                                .hints("request_policy:all_shards", "response_policy:all_succeeded"),
+                        MemoryCommands::purge)
+                .sub(
+                        named("stats", 2, "4.0.0", "Where the memory has gone.")
+                                .help("", "Where the memory of the node has gone, in bytes.")
+                                .complexity("O(1)")
+                                .hints(
+                                        "nondeterministic_output",
+                                        "request_policy:all_shards",
+                                        "response_policy:special"),
+                        MemoryStats::reply)
+                .sub(
+                        named("usage", -3, "4.0.0", "Bytes that a key and its value take.")
+                                .arguments("key [SAMPLES=count:integer]")
+                                .help("<key> [SAMPLES <count>]", "Bytes of memory that a key and its value take.")
+                                .complexity("O(N)")
+                                .flags(READONLY)
+                                .key(2, KeyUse.INSPECTS),
+                        MemoryCommands::usage)
+                .sub(HelpText.since("4.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
     }
 
@@ -66,20 +92,5 @@ final class MemoryCommands {
     private static String allocator(MemoryFacts facts) {
         return "allocated: " + facts.allocated() + "\nactive: " + facts.active() + "\nresident: " + facts.resident()
                 + "\n";
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                DOCTOR
-                    What is odd about the memory of the node, and what can be done.
-                MALLOC-STATS
-                    What the allocator knows of itself.
-                PURGE
-                    Close holes between the data now, and give what is free back to the system.
-                STATS
-                    Where the memory of the node has gone, in bytes.
-                USAGE <key> [SAMPLES <count>]
-                    Bytes of memory that a key and its value take.
-                """);
     }
 }

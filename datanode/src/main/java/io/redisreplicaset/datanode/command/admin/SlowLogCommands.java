@@ -1,18 +1,17 @@
 package io.redisreplicaset.datanode.command.admin;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.SlowLog;
 import java.util.List;
-import java.util.Locale;
 
 /// SLOWLOG: the latest commands that took long.
 final class SlowLogCommands {
@@ -21,25 +20,39 @@ final class SlowLogCommands {
     private SlowLogCommands() {}
 
     static void register(CommandTable table) {
-        table.add(AdminCommands.admin("slowlog", -2, "2.2.12", "Commands that took long.")
-                .sub(admin("get", -2), SlowLogCommands::get)
+        table.add(Group.SERVER
+                .command("slowlog", -2, "2.2.12", "Commands that took long.")
                 .sub(
-                        admin("len", 2),
+                        named(
+                                        "get",
+                                        -2,
+                                        "2.2.12",
+                                        "The latest slow commands: id, time, microseconds, arguments, client.")
+                                .arguments("[count:integer]")
+                                .help("[<count>]")
+                                .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "nondeterministic_output")
+                                .flags(ADMIN, LOADING, STALE),
+                        SlowLogCommands::get)
+                .sub(
+                        named("len", 2, "2.2.12", "How many slow commands are kept.")
+                                .help("", "How many are kept.")
+                                .complexity("O(1)")
+                                .hints("request_policy:all_nodes", "response_policy:agg_sum", "nondeterministic_output")
+                                .flags(ADMIN, LOADING, STALE),
                         in -> in.reply().integer(in.node().slowLog().size()))
-                .sub(admin("reset", 2), in -> {
-                    in.node().slowLog().clear();
-                    in.reply().ok();
-                })
                 .sub(
-                        named("help", 2).flags(LOADING, STALE).docs("server", "6.2.0", "SLOWLOG HELP."),
-                        SlowLogCommands::help)
+                        named("reset", 2, "2.2.12", "Forgets the slow commands.")
+                                .help("", "Forget them.")
+                                .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .flags(ADMIN, LOADING, STALE),
+                        in -> {
+                            in.node().slowLog().clear();
+                            in.reply().ok();
+                        })
+                .sub(HelpText.since("6.2.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder admin(String name, int arity) {
-        return named(name, arity)
-                .flags(ADMIN, LOADING, STALE)
-                .docs("server", "2.2.12", "SLOWLOG " + name.toUpperCase(Locale.ROOT) + ".");
     }
 
     private static void get(Invocation in) {
@@ -61,16 +74,5 @@ final class SlowLogCommands {
             in.reply().bulk(slow.clientAddress());
             in.reply().bulk(slow.clientName());
         }
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                GET [<count>]
-                    The latest slow commands: id, time, microseconds, arguments, client.
-                LEN
-                    How many are kept.
-                RESET
-                    Forget them.
-                """);
     }
 }

@@ -5,7 +5,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.ArrivingString;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -31,9 +33,13 @@ final class BitCombination {
     }
 
     static void register(CommandTable table) {
-        table.add(BitCommands.bitmap("bitop", -4, "2.6.0", "Combines the bits of strings, and keeps the result.")
+        table.add(Group.BITMAP
+                .command("bitop", -4, "2.6.0", "Combines the bits of strings, and keeps the result.")
+                .arguments("operation destkey:key key:key1...")
+                .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
-                .keys(2, -1, 1)
+                .key(2, KeyUse.OVERWRITES)
+                .keys(3, -1, KeyUse.READS)
                 .runs(BitCombination::combine));
     }
 

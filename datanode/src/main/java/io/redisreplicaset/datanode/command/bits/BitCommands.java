@@ -4,12 +4,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -24,21 +24,23 @@ public final class BitCommands {
     private BitCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(bitmap("getbit", 3, "2.2.0", "One bit of a string.")
+        table.add(Group.BITMAP
+                .command("getbit", 3, "2.2.0", "One bit of a string.")
+                .arguments("key offset:integer")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(BitCommands::getBit));
-        table.add(bitmap("setbit", 4, "2.2.0", "Sets or clears one bit of a string, which grows as needed.")
+        table.add(Group.BITMAP
+                .command("setbit", 4, "2.2.0", "Sets or clears one bit of a string, which grows as needed.")
+                .arguments("key offset:integer value:integer")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(BitCommands::setBit));
         BitSearch.register(table);
         BitCombination.register(table);
         BitFieldCommands.register(table);
-    }
-
-    static CommandSpec.Builder bitmap(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("bitmap", since, summary);
     }
 
     static ErrorReply badOffset() {

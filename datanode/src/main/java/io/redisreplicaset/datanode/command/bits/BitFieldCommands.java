@@ -7,10 +7,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
+import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.ArrayList;
@@ -50,13 +53,26 @@ final class BitFieldCommands {
     }
 
     static void register(CommandTable table) {
-        table.add(BitCommands.bitmap("bitfield", -2, "3.2.0", "Reads, sets and adds to numbers of any width.")
+        table.add(Group.BITMAP
+                .command("bitfield", -2, "3.2.0", "Reads, sets and adds to numbers of any width.")
+                .arguments("""
+                        key
+                        [operation(GET=encoding_offset(encoding offset:integer)|write([OVERFLOW=wrap_sat_fail(WRAP|
+                            SAT|FAIL)] write_operation(SET=encoding_offset_value(encoding offset:integer
+                            value:integer)|INCRBY=encoding_offset_increment(encoding offset:integer
+                            increment:integer))))...]
+                        """)
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
+                .keyUseBy(BitFieldCommands::keyUse)
                 .runs(in -> run(in, true)));
-        table.add(BitCommands.bitmap("bitfield_ro", -2, "6.0.0", "Reads numbers of any width.")
+        table.add(Group.BITMAP
+                .command("bitfield_ro", -2, "6.0.0", "Reads numbers of any width.")
+                .arguments("key [GET=encoding_offset(encoding offset:integer)...!]")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> run(in, false)));
     }
 
@@ -205,5 +221,21 @@ final class BitFieldCommands {
             value.copyOut((int) from, window, 0, (int) Math.min(WINDOW_BYTES, length - from));
         }
         return window;
+    }
+
+    /// A request of nothing but GET and OVERFLOW only reads.
+    private static KeyUse keyUse(Request request) {
+        int i = 2;
+        while (i < request.count()) {
+            int left = request.count() - i - 1;
+            if (request.is(i, "get") && left >= 2) {
+                i += 3;
+            } else if (request.is(i, "overflow") && left >= 1) {
+                i += 2;
+            } else {
+                return KeyUse.READS_AND_UPDATES;
+            }
+        }
+        return KeyUse.READS;
     }
 }

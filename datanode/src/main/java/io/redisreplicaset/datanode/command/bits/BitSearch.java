@@ -4,7 +4,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.keyspace.StoredString;
 
 /// BITCOUNT and BITPOS, in a whole string or in a part of it.
@@ -12,13 +14,20 @@ final class BitSearch {
     private BitSearch() {}
 
     static void register(CommandTable table) {
-        table.add(BitCommands.bitmap("bitcount", -2, "2.6.0", "How many bits of a string are set.")
+        table.add(Group.BITMAP
+                .command("bitcount", -2, "2.6.0", "How many bits of a string are set.")
+                .arguments("key [index(start:integer end:integer [index_unit(BYTE|BIT)@7.0.0])]")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(BitSearch::count));
-        table.add(BitCommands.bitmap("bitpos", -3, "2.8.7", "The first bit of a string that is set, or that is not.")
+        table.add(Group.BITMAP
+                .command("bitpos", -3, "2.8.7", "The first bit of a string that is set, or that is not.")
+                .arguments(
+                        "key bit:integer [index(start:integer [end_index(end:integer [index_unit(BYTE|BIT)@7.0.0])])]")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(BitSearch::find));
     }
 

@@ -1,26 +1,25 @@
 package io.redisreplicaset.datanode.command.connection;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.STEERS;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.ClientLine;
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Tracking;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 
 /// CLIENT: who is connected, names, kills and pauses.
@@ -31,36 +30,151 @@ final class ClientCommands {
     private ClientCommands() {}
 
     static void register(CommandTable table) {
-        table.add(ConnectionCommands.connection("client", -2, "2.4.0", "Connections and who is behind them.")
-                .sub(open("id", 2), in -> in.reply().integer(in.client().id()))
-                .sub(open("getname", 2), ClientCommands::getName)
-                .sub(open("setname", 3), ClientCommands::setName)
-                .sub(open("setinfo", 4), ClientCommands::setInfo)
-                .sub(open("info", 2), in -> in.reply().verbatim("txt", line(in, in.client()) + "\n"))
-                .sub(open("list", -2).flags(ADMIN), ClientCommands::list)
-                .sub(open("kill", -3).flags(ADMIN), ClientCommands::kill)
-                .sub(open("pause", -3).flags(ADMIN), ClientCommands::pause)
-                .sub(open("unpause", 2).flags(ADMIN), ClientCommands::unpause)
-                .sub(open("unblock", -3).flags(ADMIN), ClientCommands::unblock)
-                .sub(open("reply", 3), ClientCommands::reply)
-                .sub(open("no-evict", 3).flags(ADMIN), ClientCommands::noEvict)
-                .sub(open("no-touch", 3), ClientCommands::noTouch)
-                .sub(open("tracking", -3), TrackingCommands::tracking)
-                .sub(open("caching", 3), TrackingCommands::caching)
-                .sub(open("trackinginfo", 2), TrackingCommands::info)
+        table.add(Group.CONNECTION
+                .command("client", -2, "2.4.0", "Connections and who is behind them.")
                 .sub(
-                        open("getredir", 2),
+                        named("caching", 3, "6.0.0", "Whether this client keeps a copy of what the next command reads.")
+                                .arguments("mode(YES|NO)")
+                                .help("(YES|NO)")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        TrackingCommands::caching)
+                .sub(
+                        named("getredir", 2, "6.0.0", "Which connection is told of changes in its place.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         in -> in.reply().integer(Tracking.redirectOf(in.client().tracking())))
                 .sub(
-                        named("help", 2).flags(LOADING, STALE, STEERS).docs("connection", "5.0.0", "CLIENT HELP."),
-                        ClientCommands::help)
+                        named("getname", 2, "2.6.9", "The name of this connection.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::getName)
+                .sub(
+                        named("id", 2, "5.0.0", "The id of this connection.")
+                                .help("", "Its id.")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        in -> in.reply().integer(in.client().id()))
+                .sub(
+                        named("info", 2, "6.2.0", "This connection's line of CLIENT LIST.")
+                                .help("", "Its line of LIST.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        in -> in.reply().verbatim("txt", line(in, in.client()) + "\n"))
+                .sub(
+                        named(
+                                        "kill",
+                                        -3,
+                                        "2.4.0",
+                                        "Close all connections that every option fits: ID, TYPE, ADDR, LADDR, USER, SKIPME.")
+                                .arguments("""
+                                filter('ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
+                                    [TYPE=normal_master_slave_pubsub(normal=normal:token|master=master:token@3.2.0|
+                                    slave=slave:token|replica=replica:token@5.0.0|pubsub=pubsub:token)@2.8.12]|
+                                    [USER=username]|[ADDR='ip:port']|[LADDR='ip:port'@6.2.0]|[SKIPME='yes/no'])...)
+                                """)
+                                .help("<ip:port>", "Close the connection from an address.")
+                                .help("<option> <value> [<option> <value> [...]]")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::kill)
+                .sub(
+                        named("list", -2, "2.4.0", "A line for each connection; TYPE or ID chooses some.")
+                                .arguments("""
+                                [TYPE=normal_master_replica_pubsub(normal=normal:token|master=master:token|
+                                    replica=replica:token|pubsub=pubsub:token)@5.0.0]
+                                [ID=id(client-id:integer...)@6.2.0]
+                                """)
+                                .help("[options ...]")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::list)
+                .sub(
+                        named("unpause", 2, "6.2.0", "Let go the requests that PAUSE holds back.")
+                                .help("")
+                                .complexity("O(N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::unpause)
+                .sub(
+                        named("pause", -3, "2.9.50", "Hold requests back for so many milliseconds.")
+                                .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
+                                .help("<timeout> [WRITE|ALL]")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::pause)
+                .sub(
+                        named("reply", 3, "3.2.0", "Whether replies are sent.")
+                                .arguments("on_off_skip(ON|OFF|SKIP)")
+                                .help("(ON|OFF|SKIP)")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::reply)
+                .sub(
+                        named("setname", 3, "2.6.9", "Give this connection a name.")
+                                .arguments("connection-name")
+                                .help("<name>")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::setName)
+                .sub(
+                        named("unblock", -3, "5.0.0", "End the wait of a client that a command blocks.")
+                                .arguments("client-id:integer [timeout_error(TIMEOUT|ERROR)]")
+                                .help("<clientid> [TIMEOUT|ERROR]")
+                                .complexity("O(log N)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::unblock)
+                .sub(
+                        named(
+                                        "tracking",
+                                        -3,
+                                        "6.0.0",
+                                        "Whether to tell this client when values change that it keeps copies of.")
+                                .arguments("""
+                                status(ON|OFF) [REDIRECT=client-id:integer] [PREFIX=prefix...!] [BCAST=BCAST:token]
+                                [OPTIN=OPTIN:token] [OPTOUT=OPTOUT:token] [NOLOOP=NOLOOP:token]
+                                """)
+                                .help(
+                                        "(ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]\n         [OPTIN] [OPTOUT] [NOLOOP]")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        TrackingCommands::tracking)
+                .sub(
+                        named("trackinginfo", 2, "6.2.0", "What this client has asked for by CLIENT TRACKING.")
+                                .help("", "What it has asked for by TRACKING.")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        TrackingCommands::info)
+                .sub(
+                        named(
+                                        "no-evict",
+                                        3,
+                                        "7.0.0",
+                                        "Whether this client is spared where others are closed for their memory.")
+                                .arguments("enabled(ON|OFF)")
+                                .help("(ON|OFF)")
+                                .complexity("O(1)")
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::noEvict)
+                .sub(
+                        named("setinfo", 4, "2.4.0", "What library this client is.")
+                                .help("(LIB-NAME|LIB-VER) <value>")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::setInfo)
+                .sub(
+                        named(
+                                        "no-touch",
+                                        3,
+                                        "2.4.0",
+                                        "Whether its commands leave the time of the last use of keys as it is.")
+                                .help("(ON|OFF)")
+                                .flags(NOSCRIPT, LOADING, STALE, STEERS),
+                        ClientCommands::noTouch)
+                .sub(HelpText.since("5.0.0").flags(STEERS), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder open(String name, int arity) {
-        return named(name, arity)
-                .flags(NOSCRIPT, LOADING, STALE, STEERS)
-                .docs("connection", "2.4.0", "CLIENT " + name.toUpperCase(Locale.ROOT) + ".");
     }
 
     private static void getName(Invocation in) {
@@ -272,47 +386,5 @@ final class ClientCommands {
             throw ErrorReply.syntax();
         }
         return in.is(2, "on");
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                CACHING (YES|NO)
-                    Whether this client keeps a copy of what the next command reads.
-                GETREDIR
-                    Which connection is told of changes in its place.
-                GETNAME
-                    The name of this connection.
-                ID
-                    Its id.
-                INFO
-                    Its line of LIST.
-                KILL <ip:port>
-                    Close the connection from an address.
-                KILL <option> <value> [<option> <value> [...]]
-                    Close all connections that every option fits: ID, TYPE, ADDR, LADDR, USER, SKIPME.
-                LIST [options ...]
-                    A line for each connection; TYPE or ID chooses some.
-                UNPAUSE
-                    Let go the requests that PAUSE holds back.
-                PAUSE <timeout> [WRITE|ALL]
-                    Hold requests back for so many milliseconds.
-                REPLY (ON|OFF|SKIP)
-                    Whether replies are sent.
-                SETNAME <name>
-                    Give this connection a name.
-                UNBLOCK <clientid> [TIMEOUT|ERROR]
-                    End the wait of a client that a command blocks.
-                TRACKING (ON|OFF) [REDIRECT <id>] [BCAST] [PREFIX <prefix> [...]]
-                         [OPTIN] [OPTOUT] [NOLOOP]
-                    Whether to tell this client when values change that it keeps copies of.
-                TRACKINGINFO
-                    What it has asked for by TRACKING.
-                NO-EVICT (ON|OFF)
-                    Whether this client is spared where others are closed for their memory.
-                SETINFO (LIB-NAME|LIB-VER) <value>
-                    What library this client is.
-                NO-TOUCH (ON|OFF)
-                    Whether its commands leave the time of the last use of keys as it is.
-                """);
     }
 }

@@ -10,14 +10,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.SUBSCRIBED;
 import static io.redisreplicaset.datanode.command.CommandFlag.TELLS_HEALTH;
 import static io.redisreplicaset.datanode.command.CommandFlag.TRANSACTION;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.login.SetPassword;
@@ -29,35 +28,52 @@ public final class ConnectionCommands {
     private ConnectionCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(connection("ping", -1, "1.0.0", "Says PONG, or the argument.")
-                .flags(FRAMES_HISTORY, SUBSCRIBED, TELLS_HEALTH, FAST)
+        table.add(Group.CONNECTION
+                .command("ping", -1, "1.0.0", "Says PONG, or the argument.")
+                .arguments("[message]")
+                .complexity("O(1)")
+                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                .flags(FAST, FRAMES_HISTORY, SUBSCRIBED, TELLS_HEALTH)
                 .runs(ConnectionCommands::ping));
-        table.add(connection("echo", 2, "1.0.0", "Says the argument.")
-                .flags(FAST, LOADING, STALE)
+        table.add(Group.CONNECTION
+                .command("echo", 2, "1.0.0", "Says the argument.")
+                .arguments("message")
+                .complexity("O(1)")
+                .flags(LOADING, STALE, FAST)
                 .runs(in -> in.reply().bulk(in.bytes(1))));
-        table.add(connection("select", 2, "1.0.0", "Chooses the database.")
-                .flags(FRAMES_HISTORY, FAST, LOADING, STALE)
+        table.add(Group.CONNECTION
+                .command("select", 2, "1.0.0", "Chooses the database.")
+                .arguments("index:integer")
+                .complexity("O(1)")
+                .flags(LOADING, STALE, FAST, FRAMES_HISTORY)
                 .runs(ConnectionCommands::select));
-        table.add(connection("auth", -2, "1.0.0", "Gives the password.")
-                .flags(FAST, LOADING, STALE, NOSCRIPT, NO_AUTH, ALLOW_BUSY)
+        table.add(Group.CONNECTION
+                .command("auth", -2, "1.0.0", "Gives the password.")
+                .arguments("[username@6.0.0] password")
+                .complexity("O(N)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::auth));
-        table.add(connection("hello", -1, "6.0.0", "Chooses the protocol, and tells about the server.")
-                .flags(FAST, LOADING, STALE, NOSCRIPT, NO_AUTH, ALLOW_BUSY)
+        table.add(Group.CONNECTION
+                .command("hello", -1, "6.0.0", "Chooses the protocol, and tells about the server.")
+                .arguments(
+                        "[arguments(protover:integer [AUTH=username_password(username password)] [SETNAME=clientname])]")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::hello));
-        table.add(connection("quit", -1, "1.0.0", "Closes the connection.")
-                .flags(TRANSACTION, SUBSCRIBED, FAST, LOADING, STALE, NOSCRIPT, NO_AUTH, ALLOW_BUSY)
+        table.add(Group.CONNECTION
+                .command("quit", -1, "1.0.0", "Closes the connection.")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, TRANSACTION, SUBSCRIBED)
                 .runs(in -> {
                     in.reply().ok();
                     in.client().closeAfterReply();
                 }));
-        table.add(connection("reset", 1, "6.2.0", "Makes the connection like new.")
-                .flags(TRANSACTION, SUBSCRIBED, FAST, LOADING, STALE, NOSCRIPT, NO_AUTH, ALLOW_BUSY)
+        table.add(Group.CONNECTION
+                .command("reset", 1, "6.2.0", "Makes the connection like new.")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, TRANSACTION, SUBSCRIBED)
                 .runs(ConnectionCommands::reset));
         ClientCommands.register(table);
-    }
-
-    static CommandSpec.Builder connection(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("connection", since, summary);
     }
 
     private static void ping(Invocation in) {

@@ -3,12 +3,12 @@ package io.redisreplicaset.datanode.command.geo;
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -32,27 +32,38 @@ public final class GeoCommands {
     private GeoCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(geo("geoadd", -5, "3.2.0", "Gives members their places on earth.")
+        table.add(Group.GEO
+                .command("geoadd", -5, "3.2.0", "Gives members their places on earth.")
+                .arguments("""
+                        key [condition(NX|XX)@6.2.0] [CH=change:token@6.2.0]
+                        longitude_latitude_member(longitude:double latitude:double member)...
+                        """)
+                .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(GeoCommands::add));
-        table.add(geo("geopos", -2, "3.2.0", "Longitude and latitude of members.")
+        table.add(Group.GEO
+                .command("geopos", -2, "3.2.0", "Longitude and latitude of members.")
+                .arguments("key member...")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(GeoCommands::positions));
-        table.add(geo("geodist", -4, "3.2.0", "How far two members are from one another.")
+        table.add(Group.GEO
+                .command("geodist", -4, "3.2.0", "How far two members are from one another.")
+                .arguments("key member1 member2 [unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token)]")
+                .complexity("O(log(N))")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(GeoCommands::distance));
-        table.add(geo("geohash", -2, "3.2.0", "The places of members as text that other programs know.")
+        table.add(Group.GEO
+                .command("geohash", -2, "3.2.0", "The places of members as text that other programs know.")
+                .arguments("key member...")
+                .complexity("O(log(N))")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(GeoCommands::geohash));
         GeoSearchCommands.register(table);
-    }
-
-    static CommandSpec.Builder geo(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("geo", since, summary);
     }
 
     // ------------------------------------------------------------------ what all of them need

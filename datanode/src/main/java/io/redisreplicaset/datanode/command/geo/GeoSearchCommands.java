@@ -4,10 +4,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeySpec;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -21,29 +24,94 @@ final class GeoSearchCommands {
     private GeoSearchCommands() {}
 
     static void register(CommandTable table) {
-        table.add(GeoCommands.geo("geosearch", -7, "6.2.0", "Members that lie in a circle or a box.")
+        table.add(Group.GEO
+                .command("geosearch", -7, "6.2.0", "Members that lie in a circle or a box.")
+                .arguments("""
+                        key from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
+                        by(circle(BYRADIUS=radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token))|
+                            box(BYBOX=width:double height:double unit(m=m:token|km=km:token|ft=ft:token|
+                            mi=mi:token)))
+                        [order(ASC|DESC)] [count(COUNT=count:integer [ANY])] [WITHCOORD] [WITHDIST] [WITHHASH]
+                        """)
+                .complexity("O(N+log(M))")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> search(in, 1, GeoQuery.Kind.BY_OPTIONS, false)));
-        table.add(GeoCommands.geo("geosearchstore", -8, "6.2.0", "Keeps what GEOSEARCH finds.")
+        table.add(Group.GEO
+                .command("geosearchstore", -8, "6.2.0", "Keeps what GEOSEARCH finds.")
+                .arguments("""
+                        destination:key source:key1
+                        from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
+                        by(circle(BYRADIUS=radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token))|
+                            box(BYBOX=width:double height:double unit(m=m:token|km=km:token|ft=ft:token|
+                            mi=mi:token)))
+                        [order(ASC|DESC)] [count(COUNT=count:integer [ANY])] [STOREDIST]
+                        """)
+                .complexity("O(N+log(M))")
                 .flags(WRITE, DENYOOM)
-                .keys(1, 2, 1)
+                .key(KeyUse.OVERWRITES)
+                .key(2, KeyUse.READS)
                 .runs(in -> search(in, 2, GeoQuery.Kind.BY_OPTIONS_TO_KEY, true)));
-        radius(table, "georadius", -6, "Members near a place.", GeoQuery.Kind.AROUND_POINT);
-        radius(table, "georadiusbymember", -5, "Members near another member.", GeoQuery.Kind.AROUND_MEMBER);
+        table.add(Group.GEO
+                .command("georadius", -6, "3.2.0", "Members near a place.")
+                .arguments("""
+                        key longitude:double latitude:double radius:double
+                        unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
+                        [count(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)] [STORE=key:key1]
+                        [STOREDIST=key:key2]
+                        """)
+                .complexity("O(N+log(M))")
+                .deprecated("6.2.0", "GEOSEARCH GEOSEARCHSTORE BYRADIUS")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.READS)
+                .keys(destination("store", 6))
+                .keys(destination("storedist", 6))
+                .runs(around(GeoQuery.Kind.AROUND_POINT, true)));
+        table.add(Group.GEO
+                .command("georadius_ro", -6, "3.2.10", "Members near a place.")
+                .arguments("""
+                        key longitude:double latitude:double radius:double
+                        unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
+                        [count(COUNT=count:integer [ANY@6.2.0])] [order(ASC|DESC)]
+                        """)
+                .complexity("O(N+log(M))")
+                .deprecated("6.2.0", "GEOSEARCH BYRADIUS")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(around(GeoQuery.Kind.AROUND_POINT, false)));
+        table.add(Group.GEO
+                .command("georadiusbymember", -5, "3.2.0", "Members near another member.")
+                .arguments("""
+                        key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
+                        [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)] [STORE=key:key1]
+                        [STOREDIST=key:key2]
+                        """)
+                .complexity("O(N+log(M))")
+                .deprecated("6.2.0", "GEOSEARCH GEOSEARCHSTORE BYRADIUS FROMMEMBER")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.READS)
+                .keys(destination("store", 5))
+                .keys(destination("storedist", 5))
+                .runs(around(GeoQuery.Kind.AROUND_MEMBER, true)));
+        table.add(Group.GEO
+                .command("georadiusbymember_ro", -5, "3.2.10", "Members near another member.")
+                .arguments("""
+                        key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
+                        [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)]
+                        """)
+                .complexity("O(N+log(M))")
+                .deprecated("6.2.0", "GEOSEARCH BYRADIUS FROMMEMBER")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(around(GeoQuery.Kind.AROUND_MEMBER, false)));
     }
 
-    private static void radius(CommandTable table, String name, int arity, String summary, GeoQuery.Kind kind) {
-        table.add(GeoCommands.geo(name, arity, "3.2.0", summary)
-                .flags(WRITE, DENYOOM)
-                .key()
-                .keys(new KeySpec.AfterOption("store", -arity, Map.of("count", 1, "storedist", 1)))
-                .keys(new KeySpec.AfterOption("storedist", -arity, Map.of("count", 1, "store", 1)))
-                .runs(in -> search(in, 1, kind, true)));
-        table.add(GeoCommands.geo(name + "_ro", arity, "3.2.10", summary)
-                .flags(READONLY)
-                .key()
-                .runs(in -> search(in, 1, kind, false)));
+    private static CommandHandler around(GeoQuery.Kind kind, boolean mayStore) {
+        return in -> search(in, 1, kind, mayStore);
+    }
+
+    private static KeySpec destination(String option, int from) {
+        return new KeySpec.AfterOption(option, from, Map.of("count", 1, "store", 1, "storedist", 1), KeyUse.OVERWRITES);
     }
 
     private static void search(Invocation in, int keyIndex, GeoQuery.Kind kind, boolean mayStore) {

@@ -4,8 +4,11 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.hashes.FieldTimes.Names;
 import io.redisreplicaset.datanode.command.hashes.FieldTimes.Unit;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -28,25 +31,82 @@ final class FieldExpiryCommands {
     private FieldExpiryCommands() {}
 
     static void register(CommandTable table) {
-        expire(table, "hexpire", Unit.EX, "Gives fields a time to live in seconds.");
-        expire(table, "hpexpire", Unit.PX, "Gives fields a time to live in milliseconds.");
-        expire(table, "hexpireat", Unit.EXAT, "Lets fields expire at a Unix time in seconds.");
-        expire(table, "hpexpireat", Unit.PXAT, "Lets fields expire at a Unix time in milliseconds.");
-        time(table, "httl", "Seconds that fields have to live.", (at, now) -> seconds(at - now));
-        time(table, "hpttl", "Milliseconds that fields have to live.", (at, now) -> at - now);
-        time(table, "hexpiretime", "Unix time in seconds when fields expire.", (at, _) -> seconds(at));
-        time(table, "hpexpiretime", "Unix time in milliseconds when fields expire.", (at, _) -> at);
-        table.add(HashCommands.hash("hpersist", -5, "7.4.0", "Takes the time to live of fields away.")
+        table.add(Group.HASH
+                .command("hexpire", -6, "7.4.0", "Gives fields a time to live in seconds.")
+                .arguments("key seconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
+                .runs(expiring(Unit.EX)));
+        table.add(Group.HASH
+                .command("hpexpire", -6, "7.4.0", "Gives fields a time to live in milliseconds.")
+                .arguments(
+                        "key milliseconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(Unit.PX)));
+        table.add(Group.HASH
+                .command("hexpireat", -6, "7.4.0", "Lets fields expire at a Unix time in seconds.")
+                .arguments("""
+                        key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)]
+                        FIELDS=fields(numfields:integer field...)
+                        """)
+                .complexity("O(N)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(Unit.EXAT)));
+        table.add(Group.HASH
+                .command("hpexpireat", -6, "7.4.0", "Lets fields expire at a Unix time in milliseconds.")
+                .arguments("""
+                        key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)]
+                        FIELDS=fields(numfields:integer field...)
+                        """)
+                .complexity("O(N)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(Unit.PXAT)));
+        table.add(Group.HASH
+                .command("httl", -5, "7.4.0", "Seconds that fields have to live.")
+                .arguments("key FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, now) -> seconds(at - now))));
+        table.add(Group.HASH
+                .command("hpttl", -5, "7.4.0", "Milliseconds that fields have to live.")
+                .arguments("key FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, now) -> at - now)));
+        table.add(Group.HASH
+                .command("hexpiretime", -5, "7.4.0", "Unix time in seconds when fields expire.")
+                .arguments("key FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, _) -> seconds(at))));
+        table.add(Group.HASH
+                .command("hpexpiretime", -5, "7.4.0", "Unix time in milliseconds when fields expire.")
+                .arguments("key FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, _) -> at)));
+        table.add(Group.HASH
+                .command("hpersist", -5, "7.4.0", "Takes the time to live of fields away.")
+                .arguments("key FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
                 .runs(FieldExpiryCommands::persist));
     }
 
-    private static void expire(CommandTable table, String name, Unit unit, String summary) {
-        table.add(HashCommands.hash(name, -6, "7.4.0", summary)
-                .flags(WRITE, FAST)
-                .key()
-                .runs(in -> expire(in, unit)));
+    private static CommandHandler expiring(Unit unit) {
+        return in -> expire(in, unit);
     }
 
     @FunctionalInterface
@@ -59,19 +119,16 @@ final class FieldExpiryCommands {
         return (millis + 999) / 1000;
     }
 
-    private static void time(CommandTable table, String name, String summary, TimeView view) {
-        table.add(HashCommands.hash(name, -5, "7.4.0", summary)
-                .flags(READONLY, FAST)
-                .key()
-                .runs(in -> {
-                    HashValue hash = in.hash(in.read(1));
-                    Names names = Names.parse(in, 2, FieldTimes.BAD_COUNT);
-                    in.reply().array(names.count());
-                    for (int i = names.first(); i < names.end(); i++) {
-                        long time = hash == null ? HashValue.NO_FIELD : FieldTimes.of(in, hash, i);
-                        in.reply().integer(time > HashValue.STAYS ? view.of(time, in.nowMillis()) : without(time));
-                    }
-                }));
+    private static CommandHandler telling(TimeView view) {
+        return in -> {
+            HashValue hash = in.hash(in.read(1));
+            Names names = Names.parse(in, 2, FieldTimes.BAD_COUNT);
+            in.reply().array(names.count());
+            for (int i = names.first(); i < names.end(); i++) {
+                long time = hash == null ? HashValue.NO_FIELD : FieldTimes.of(in, hash, i);
+                in.reply().integer(time > HashValue.STAYS ? view.of(time, in.nowMillis()) : without(time));
+            }
+        };
     }
 
     private static int without(long time) {

@@ -7,8 +7,10 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.command.hashes.FieldTimes.Names;
 import io.redisreplicaset.datanode.command.hashes.FieldTimes.Unit;
@@ -26,17 +28,36 @@ final class FieldValueCommands {
     private FieldValueCommands() {}
 
     static void register(CommandTable table) {
-        table.add(HashCommands.hash("hgetex", -5, "8.0.0", "The values of fields, and a new time to live for them.")
+        table.add(Group.HASH
+                .command("hgetex", -5, "8.0.0", "The values of fields, and a new time to live for them.")
+                .arguments("""
+                        key
+                        [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
+                            PXAT=unix-time-milliseconds:unix-time|PERSIST)]
+                        FIELDS=fields(numfields:integer field...)
+                        """)
+                .complexity("O(N)")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(FieldValueCommands::getAndExpire));
-        table.add(HashCommands.hash("hgetdel", -5, "8.0.0", "The values of fields, which are then deleted.")
+        table.add(Group.HASH
+                .command("hgetdel", -5, "8.0.0", "The values of fields, which are then deleted.")
+                .arguments("key FIELDS=fields(numfields:integer field...)")
+                .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.READS_AND_REMOVES)
                 .runs(FieldValueCommands::getAndDelete));
-        table.add(HashCommands.hash("hsetex", -6, "8.0.0", "Gives fields their values and a time to live.")
+        table.add(Group.HASH
+                .command("hsetex", -6, "8.0.0", "Gives fields their values and a time to live.")
+                .arguments("""
+                        key [condition(FNX|FXX)]
+                        [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
+                            PXAT=unix-time-milliseconds:unix-time|KEEPTTL)]
+                        FIELDS=fields(numfields:integer data(field value)...)
+                        """)
+                .complexity("O(N)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(FieldValueCommands::set));
     }
 

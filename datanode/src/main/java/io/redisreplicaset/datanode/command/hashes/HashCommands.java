@@ -5,17 +5,17 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Draws;
 import io.redisreplicaset.datanode.command.Draws.Drawn;
 import io.redisreplicaset.datanode.command.ElementRemoval;
 import io.redisreplicaset.datanode.command.ElementScan;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -34,72 +34,122 @@ public final class HashCommands {
     private HashCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(hash("hset", -4, "2.0.0", "Gives fields of a hash their values.")
+        table.add(Group.HASH
+                .command("hset", -4, "2.0.0", "Gives fields of a hash their values.")
+                .arguments("key field_value(field value)...")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(in -> in.reply().integer(setAll(in))));
-        table.add(hash("hmset", -4, "2.0.0", "Gives fields of a hash their values; the old name of HSET.")
+        table.add(Group.HASH
+                .command("hmset", -4, "2.0.0", "Gives fields of a hash their values; the old name of HSET.")
+                .arguments("key field_value(field value)...")
+                .complexity("O(N)")
+                .deprecated("4.0.0", "HSET")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(in -> {
                     long _ = setAll(in);
                     in.reply().ok();
                 }));
-        table.add(hash("hsetnx", 4, "2.0.0", "Gives a field a value if it has none.")
+        table.add(Group.HASH
+                .command("hsetnx", 4, "2.0.0", "Gives a field a value if it has none.")
+                .arguments("key field value")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.ADDS)
                 .runs(HashCommands::setIfNone));
-        table.add(hash("hget", 3, "2.0.0", "The value of a field.")
+        table.add(Group.HASH
+                .command("hget", 3, "2.0.0", "The value of a field.")
+                .arguments("key field")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> replyValue(in, in.hash(in.read(1)), 2)));
-        table.add(hash("hmget", -3, "2.0.0", "The values of several fields.")
+        table.add(Group.HASH
+                .command("hmget", -3, "2.0.0", "The values of several fields.")
+                .arguments("key field...")
+                .complexity("O(N)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(HashCommands::getSome));
-        table.add(hash("hdel", -3, "2.0.0", "Deletes fields.")
+        table.add(Group.HASH
+                .command("hdel", -3, "2.0.0", "Deletes fields.")
+                .arguments("key field...")
+                .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(HashCommands::delete));
-        table.add(hash("hlen", 2, "2.0.0", "How many fields a hash has.")
+        table.add(Group.HASH
+                .command("hlen", 2, "2.0.0", "How many fields a hash has.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> {
                     HashValue hash = in.hash(in.read(1));
                     in.reply().integer(hash == null ? 0 : hash.seen());
                 }));
-        table.add(hash("hstrlen", 3, "3.2.0", "The length of a field's value.")
+        table.add(Group.HASH
+                .command("hstrlen", 3, "3.2.0", "The length of a field's value.")
+                .arguments("key field")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> {
                     byte[] value = get(in, in.hash(in.read(1)), 2);
                     in.reply().integer(value == null ? 0 : value.length);
                 }));
-        table.add(hash("hexists", 3, "2.0.0", "Whether a hash has a field.")
+        table.add(Group.HASH
+                .command("hexists", 3, "2.0.0", "Whether a hash has a field.")
+                .arguments("key field")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> in.reply().integer(get(in, in.hash(in.read(1)), 2) == null ? 0 : 1)));
-        table.add(hash("hkeys", 2, "2.0.0", "All fields.").flags(READONLY).key().runs(in -> all(in, true, false)));
-        table.add(hash("hvals", 2, "2.0.0", "All values.").flags(READONLY).key().runs(in -> all(in, false, true)));
-        table.add(hash("hgetall", 2, "2.0.0", "All fields and their values.")
+        table.add(Group.HASH
+                .command("hkeys", 2, "2.0.0", "All fields.")
+                .arguments("key")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
+                .runs(in -> all(in, true, false)));
+        table.add(Group.HASH
+                .command("hvals", 2, "2.0.0", "All values.")
+                .arguments("key")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(in -> all(in, false, true)));
+        table.add(Group.HASH
+                .command("hgetall", 2, "2.0.0", "All fields and their values.")
+                .arguments("key")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
+                .flags(READONLY)
+                .key(KeyUse.READS)
                 .runs(in -> all(in, true, true)));
-        table.add(hash("hscan", -3, "2.8.0", "Walks over the fields, a few at a time.")
+        table.add(Group.HASH
+                .command("hscan", -3, "2.8.0", "Walks over the fields, a few at a time.")
+                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(HashCommands::scan));
-        table.add(hash("hrandfield", -2, "6.2.0", "Fields drawn at random.")
+        table.add(Group.HASH
+                .command("hrandfield", -2, "6.2.0", "Fields drawn at random.")
+                .arguments("key [options(count:integer [WITHVALUES])]")
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(HashCommands::random));
         HashNumberCommands.register(table);
         FieldExpiryCommands.register(table);
         FieldValueCommands.register(table);
-    }
-
-    static CommandSpec.Builder hash(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("hash", since, summary);
     }
 
     static byte @Nullable [] get(Invocation in, @Nullable HashValue hash, int index) {

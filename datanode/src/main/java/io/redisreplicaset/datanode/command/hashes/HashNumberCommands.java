@@ -6,7 +6,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.text.DecimalFraction;
 import io.redisreplicaset.datanode.text.DecimalText;
@@ -19,13 +21,19 @@ final class HashNumberCommands {
     private HashNumberCommands() {}
 
     static void register(CommandTable table) {
-        table.add(HashCommands.hash("hincrby", 4, "2.0.0", "Adds to the number in a field.")
+        table.add(Group.HASH
+                .command("hincrby", 4, "2.0.0", "Adds to the number in a field.")
+                .arguments("key field increment:integer")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(HashNumberCommands::add));
-        table.add(HashCommands.hash("hincrbyfloat", 4, "2.6.0", "Adds a decimal fraction to the number in a field.")
+        table.add(Group.HASH
+                .command("hincrbyfloat", 4, "2.6.0", "Adds a decimal fraction to the number in a field.")
+                .arguments("key field increment:double")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(HashNumberCommands::addFraction));
     }
 

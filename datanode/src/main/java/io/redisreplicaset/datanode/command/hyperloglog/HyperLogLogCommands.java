@@ -6,12 +6,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -29,29 +29,40 @@ public final class HyperLogLogCommands {
 
     public static void register(CommandTable table) {
         HyperLogLogCommands commands = new HyperLogLogCommands();
-        table.add(hyperLogLog("pfadd", -2, "Counts elements that have not been seen yet.")
+        table.add(Group.HYPERLOGLOG
+                .command("pfadd", -2, "2.8.9", "Counts elements that have not been seen yet.")
+                .arguments("key [element...]")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.ADDS)
                 .runs(commands::add));
-        table.add(hyperLogLog("pfcount", -2, "About how many different elements were seen.")
+        table.add(Group.HYPERLOGLOG
+                .command("pfcount", -2, "2.8.9", "About how many different elements were seen.")
+                .arguments("key...")
+                .complexity("O(1)")
                 .flags(READONLY, MAY_REPLICATE)
-                .keys(1, -1, 1)
+                .keys(1, -1, KeyUse.READS_AND_RECODES)
                 .runs(commands::count));
-        table.add(hyperLogLog("pfmerge", -2, "Makes a key have seen what other keys have.")
+        table.add(Group.HYPERLOGLOG
+                .command("pfmerge", -2, "2.8.9", "Makes a key have seen what other keys have.")
+                .arguments("destkey:key sourcekey:key1...")
+                .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
-                .keys(1, -1, 1)
+                .key(KeyUse.READS_AND_ADDS)
+                .keys(2, -1, KeyUse.READS)
                 .runs(commands::merge));
-        table.add(hyperLogLog("pfdebug", 3, "Looks inside a HyperLogLog; for tests.")
+        table.add(Group.HYPERLOGLOG
+                .command("pfdebug", 3, "2.8.9", "Looks inside a HyperLogLog; for tests.")
+                .arguments("subcommand key")
+                .internal()
                 .flags(WRITE, DENYOOM, ADMIN)
-                .keys(2, 2, 1)
+                .key(2, KeyUse.READS_AND_RECODES)
                 .runs(commands::debug));
-        table.add(hyperLogLog("pfselftest", 1, "Counts known elements and looks at the result; for tests.")
+        table.add(Group.HYPERLOGLOG
+                .command("pfselftest", 1, "2.8.9", "Counts known elements and looks at the result; for tests.")
+                .internal()
                 .flags(ADMIN)
                 .runs(SelfTest::run));
-    }
-
-    private static CommandSpec.Builder hyperLogLog(String name, int arity, String summary) {
-        return named(name, arity).docs("hyperloglog", "2.8.9", summary);
     }
 
     // ------------------------------------------------------------------ strings

@@ -5,9 +5,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -26,17 +29,36 @@ final class DumpCommands {
     private DumpCommands() {}
 
     static void register(CommandTable table) {
-        table.add(KeyCommands.key("dump", 2, "2.6.0", "A key's value as bytes that RESTORE takes.")
+        table.add(Group.GENERIC
+                .command("dump", 2, "2.6.0", "A key's value as bytes that RESTORE takes.")
+                .arguments("key")
+                .complexity("O(N*M)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(DumpCommands::dump));
-        table.add(KeyCommands.key("restore", -4, "2.6.0", "Gives a key the value that DUMP has replied.")
+        table.add(Group.GENERIC
+                .command("restore", -4, "2.6.0", "Gives a key the value that DUMP has replied.")
+                .arguments("""
+                        key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
+                        [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
+                        """)
+                .complexity("O(N*M*log(N))")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .key(KeyUse.OVERWRITES)
                 .runs(DumpCommands::restore));
-        table.add(KeyCommands.key("restore-asking", -4, "3.0.0", "RESTORE, as the nodes of a cluster send it.")
+        table.add(Group.SERVER
+                .command("restore-asking", -4, "3.0.0", "RESTORE, as the nodes of a cluster send it.")
+                .arguments("""
+                        key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
+                        [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
+                        """)
+                .complexity("O(N*M*log(N))")
+                .internal()
                 .flags(WRITE, DENYOOM, ASKING)
-                .key()
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
+                .key(KeyUse.OVERWRITES)
                 .runs(DumpCommands::restore));
     }
 

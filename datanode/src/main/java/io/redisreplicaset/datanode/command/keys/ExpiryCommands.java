@@ -4,10 +4,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.ExpireTime;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -19,30 +22,75 @@ final class ExpiryCommands {
     private ExpiryCommands() {}
 
     static void register(CommandTable table) {
-        expire(table, "expire", ExpireTime.SECONDS, "1.0.0", "Gives a key a time to live in seconds.");
-        expire(table, "pexpire", ExpireTime.MILLIS, "2.6.0", "Gives a key a time to live in milliseconds.");
-        expire(table, "expireat", ExpireTime.UNIX_SECONDS, "1.2.0", "Lets a key expire at a Unix time in seconds.");
-        expire(
-                table,
-                "pexpireat",
-                ExpireTime.UNIX_MILLIS,
-                "2.6.0",
-                "Lets a key expire at a Unix time in milliseconds.");
-        time(table, "ttl", "1.0.0", "Seconds that a key has to live.", (at, now) -> seconds(at - now));
-        time(table, "pttl", "2.6.0", "Milliseconds that a key has to live.", (at, now) -> at - now);
-        time(table, "expiretime", "7.0.0", "Unix time in seconds when a key expires.", (at, now) -> seconds(at));
-        time(table, "pexpiretime", "7.0.0", "Unix time in milliseconds when a key expires.", (at, now) -> at);
-        table.add(KeyCommands.key("persist", 2, "2.2.0", "Takes a key's time to live away.")
+        table.add(Group.GENERIC
+                .command("expire", -3, "1.0.0", "Gives a key a time to live in seconds.")
+                .arguments("key seconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.SECONDS)));
+        table.add(Group.GENERIC
+                .command("pexpire", -3, "2.6.0", "Gives a key a time to live in milliseconds.")
+                .arguments("key milliseconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.MILLIS)));
+        table.add(Group.GENERIC
+                .command("expireat", -3, "1.2.0", "Lets a key expire at a Unix time in seconds.")
+                .arguments("key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.UNIX_SECONDS)));
+        table.add(Group.GENERIC
+                .command("pexpireat", -3, "2.6.0", "Lets a key expire at a Unix time in milliseconds.")
+                .arguments("key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
+                .runs(expiring(ExpireTime.UNIX_MILLIS)));
+        table.add(Group.GENERIC
+                .command("ttl", 2, "1.0.0", "Seconds that a key has to live.")
+                .arguments("key")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, now) -> seconds(at - now))));
+        table.add(Group.GENERIC
+                .command("pttl", 2, "2.6.0", "Milliseconds that a key has to live.")
+                .arguments("key")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, now) -> at - now)));
+        table.add(Group.GENERIC
+                .command("expiretime", 2, "7.0.0", "Unix time in seconds when a key expires.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, now) -> seconds(at))));
+        table.add(Group.GENERIC
+                .command("pexpiretime", 2, "7.0.0", "Unix time in milliseconds when a key expires.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(telling((at, now) -> at)));
+        table.add(Group.GENERIC
+                .command("persist", 2, "2.2.0", "Takes a key's time to live away.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(WRITE, FAST)
+                .key(KeyUse.UPDATES)
                 .runs(ExpiryCommands::persist));
     }
 
-    private static void expire(CommandTable table, String name, ExpireTime unit, String since, String summary) {
-        table.add(KeyCommands.key(name, -3, since, summary)
-                .flags(WRITE, FAST)
-                .key()
-                .runs(in -> expire(in, unit)));
+    private static CommandHandler expiring(ExpireTime unit) {
+        return in -> expire(in, unit);
     }
 
     @FunctionalInterface
@@ -55,20 +103,17 @@ final class ExpiryCommands {
         return millis / 1000 + (millis % 1000 + 500) / 1000;
     }
 
-    private static void time(CommandTable table, String name, String since, String summary, TimeView view) {
-        table.add(KeyCommands.key(name, 2, since, summary)
-                .flags(READONLY, FAST)
-                .key()
-                .runs(in -> {
-                    StoredKey key = in.inspect(1);
-                    if (key == null) {
-                        in.reply().integer(-2);
-                    } else if (!key.hasExpiry()) {
-                        in.reply().integer(-1);
-                    } else {
-                        in.reply().integer(Math.max(0, view.of(key.expireAtMillis(), in.nowMillis())));
-                    }
-                }));
+    private static CommandHandler telling(TimeView view) {
+        return in -> {
+            StoredKey key = in.inspect(1);
+            if (key == null) {
+                in.reply().integer(-2);
+            } else if (!key.hasExpiry()) {
+                in.reply().integer(-1);
+            } else {
+                in.reply().integer(Math.max(0, view.of(key.expireAtMillis(), in.nowMillis())));
+            }
+        };
     }
 
     /// NX, XX, GT and LT.

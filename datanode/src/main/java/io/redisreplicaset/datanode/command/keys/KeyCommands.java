@@ -6,12 +6,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.TOUCHES_ARBITRARY_KEYS;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -26,49 +27,95 @@ public final class KeyCommands {
     private KeyCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(key("del", -2, "1.0.0", "Deletes keys.")
-                .flags(FREES_MEMORY, WRITE)
-                .keys(1, -1, 1)
+        table.add(Group.GENERIC
+                .command("del", -2, "1.0.0", "Deletes keys.")
+                .arguments("key...")
+                .complexity("O(N)")
+                .hints("request_policy:multi_shard", "response_policy:agg_sum")
+                .flags(WRITE, FREES_MEMORY)
+                .keys(1, -1, KeyUse.DELETES)
                 .runs(KeyCommands::del));
-        table.add(key("unlink", -2, "4.0.0", "Deletes keys; their memory is freed later.")
-                .flags(FREES_MEMORY, WRITE, FAST)
-                .keys(1, -1, 1)
+        table.add(Group.GENERIC
+                .command("unlink", -2, "4.0.0", "Deletes keys; their memory is freed later.")
+                .arguments("key...")
+                .complexity("O(1)")
+                .hints("request_policy:multi_shard", "response_policy:agg_sum")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .keys(1, -1, KeyUse.DELETES)
                 .runs(KeyCommands::del));
-        table.add(key("exists", -2, "1.0.0", "How many of the keys there are.")
+        table.add(Group.GENERIC
+                .command("exists", -2, "1.0.0", "How many of the keys there are.")
+                .arguments("key...")
+                .complexity("O(N)")
+                .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
-                .keys(1, -1, 1)
+                .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, false)));
-        table.add(key("touch", -2, "3.2.1", "How many of the keys there are; counts as using them.")
+        table.add(Group.GENERIC
+                .command("touch", -2, "3.2.1", "How many of the keys there are; counts as using them.")
+                .arguments("key...")
+                .complexity("O(N)")
+                .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
-                .keys(1, -1, 1)
+                .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, true)));
-        table.add(key("type", 2, "1.0.0", "The type of a key's value.")
+        table.add(Group.GENERIC
+                .command("type", 2, "1.0.0", "The type of a key's value.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(KeyCommands::type));
-        table.add(key("rename", 3, "1.0.0", "Gives a key another name, whatever had it.")
+        table.add(Group.GENERIC
+                .command("rename", 3, "1.0.0", "Gives a key another name, whatever had it.")
+                .arguments("key newkey:key1")
+                .complexity("O(1)")
                 .flags(WRITE)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.OVERWRITES)
                 .runs(in -> rename(in, false)));
-        table.add(key("renamenx", 3, "1.0.0", "Gives a key another name if that is free.")
+        table.add(Group.GENERIC
+                .command("renamenx", 3, "1.0.0", "Gives a key another name if that is free.")
+                .arguments("key newkey:key1")
+                .complexity("O(1)")
                 .flags(WRITE, FAST)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.CREATES)
                 .runs(in -> rename(in, true)));
-        table.add(key("copy", -3, "6.2.0", "Copies a key's value to another key.")
+        table.add(Group.GENERIC
+                .command("copy", -3, "6.2.0", "Copies a key's value to another key.")
+                .arguments("source:key destination:key1 [DB=destination-db:integer] [REPLACE]")
+                .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS)
+                .key(2, KeyUse.OVERWRITES)
                 .runs(KeyCommands::copy));
-        table.add(key("move", 3, "1.0.0", "Moves a key to another database.")
+        table.add(Group.GENERIC
+                .command("move", 3, "1.0.0", "Moves a key to another database.")
+                .arguments("key db:integer")
+                .complexity("O(1)")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(KeyCommands::move));
-        table.add(key("randomkey", 1, "1.0.0", "Some key.")
+        table.add(Group.GENERIC
+                .command("randomkey", 1, "1.0.0", "Some key.")
+                .complexity("O(1)")
+                .hints("request_policy:all_shards", "nondeterministic_output")
                 .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
                 .runs(KeyWalks::randomKey));
-        table.add(key("keys", 2, "1.0.0", "All keys that match a pattern.")
+        table.add(Group.GENERIC
+                .command("keys", 2, "1.0.0", "All keys that match a pattern.")
+                .arguments("pattern:pattern")
+                .complexity("O(N)")
+                .hints("request_policy:all_shards", "nondeterministic_output_order")
                 .flags(READONLY)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(KeyWalks::keys));
-        table.add(key("scan", -2, "2.8.0", "Walks over the keys, a few at a time.")
+        table.add(Group.GENERIC
+                .command("scan", -2, "2.8.0", "Walks over the keys, a few at a time.")
+                .arguments("cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer] [TYPE=type@6.0.0]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output", "request_policy:special")
                 .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
                 .runs(KeyWalks::scan));
         ObjectCommands.register(table);
@@ -76,10 +123,6 @@ public final class KeyCommands {
         SortCommands.register(table);
         DumpCommands.register(table);
         MigrateCommand.register(table);
-    }
-
-    static CommandSpec.Builder key(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("generic", since, summary);
     }
 
     private static void del(Invocation in) {

@@ -3,13 +3,16 @@ package io.redisreplicaset.datanode.command.keys;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.KeySpec;
 import io.redisreplicaset.datanode.command.KeyTransfer;
 import io.redisreplicaset.datanode.command.KeyTransfer.Failure;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.config.Directives;
@@ -48,9 +51,22 @@ final class MigrateCommand {
 
     static void register(CommandTable table) {
         KeySpec keys = new KeySpec.FixedOrAfterOption(
-                new KeySpec.Range(KEY, KEY, 1), "keys", FIRST_OPTION, Map.of("auth", 1, "auth2", 2));
-        table.add(KeyCommands.key("migrate", -6, "2.6.0", "Moves keys to another server.")
-                .flags(FREES_MEMORY, WRITE)
+                new KeySpec.Range(KEY, KEY, 1, KeyUse.READS_AND_REMOVES),
+                "keys",
+                FIRST_OPTION,
+                Map.of("auth", 1, "auth2", 2));
+        table.add(Group.GENERIC
+                .command("migrate", -6, "2.6.0", "Moves keys to another server.")
+                .arguments("""
+                        host port:integer key_or_empty_string(key|'""'=empty_string:token) destination-db:integer
+                        timeout:integer [COPY@3.0.0] [REPLACE@3.0.0]
+                        [authentication([AUTH=password@4.0.7]|[AUTH2=username_password(username password)@6.0.0])]
+                        [KEYS=key:key1@3.0.6...]
+                        """)
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
+                .flags(WRITE, FREES_MEMORY)
+                .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .keys(keys)
                 .runs(MigrateCommand::migrate));
     }

@@ -1,15 +1,14 @@
 package io.redisreplicaset.datanode.command.keys;
 
-import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
-import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.AccessClock;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -27,17 +26,46 @@ final class ObjectCommands {
     private ObjectCommands() {}
 
     static void register(CommandTable table) {
-        table.add(KeyCommands.key("object", -2, "2.2.3", "How a value is kept.")
-                .sub(about("encoding", "2.2.3", "Its encoding."), ObjectCommands::encoding)
-                .sub(about("freq", "4.0.0", "How often it is used."), ObjectCommands::frequency)
-                .sub(about("idletime", "2.2.3", "Seconds since it was used."), ObjectCommands::idleTime)
-                .sub(about("refcount", "2.2.3", "Its references."), ObjectCommands::references)
-                .sub(named("help", 2).flags(LOADING, STALE).docs("generic", "6.2.0", "Help."), ObjectCommands::help)
+        table.add(Group.GENERIC
+                .command("object", -2, "2.2.3", "How a value is kept.")
+                .sub(
+                        named("encoding", 3, "2.2.3", "Its encoding.")
+                                .arguments("key")
+                                .help("<key>", "How the value of the key is kept in memory.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(READONLY)
+                                .key(2, KeyUse.INSPECTS),
+                        ObjectCommands::encoding)
+                .sub(
+                        named("freq", 3, "4.0.0", "How often it is used.")
+                                .arguments("key")
+                                .help("<key>", "How often the key is used, where an LFU policy is selected.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(READONLY)
+                                .key(2, KeyUse.INSPECTS),
+                        ObjectCommands::frequency)
+                .sub(
+                        named("idletime", 3, "2.2.3", "Seconds since it was used.")
+                                .arguments("key")
+                                .help("<key>", "Seconds since the key was used, where no LFU policy is selected.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(READONLY)
+                                .key(2, KeyUse.INSPECTS),
+                        ObjectCommands::idleTime)
+                .sub(
+                        named("refcount", 3, "2.2.3", "Its references.")
+                                .arguments("key")
+                                .help("<key>", "References to the value, as Redis would count them.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
+                                .flags(READONLY)
+                                .key(2, KeyUse.INSPECTS),
+                        ObjectCommands::references)
+                .sub(HelpText.since("6.2.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder about(String name, String since, String summary) {
-        return named(name, 3).flags(READONLY).keys(2, 2, 1).docs("generic", since, summary);
     }
 
     private static void number(Invocation in, ToLongFunction<StoredKey> fact) {
@@ -88,18 +116,5 @@ final class ObjectCommands {
             throw new ErrorReply("ERR An LFU maxmemory policy is selected, idle time not tracked." + ON_SWITCHING);
         }
         number(in, key -> access.idleSeconds(key.accessClock()));
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                ENCODING <key>
-                    How the value of the key is kept in memory.
-                FREQ <key>
-                    How often the key is used, where an LFU policy is selected.
-                IDLETIME <key>
-                    Seconds since the key was used, where no LFU policy is selected.
-                REFCOUNT <key>
-                    References to the value, as Redis would count them.
-                """);
     }
 }

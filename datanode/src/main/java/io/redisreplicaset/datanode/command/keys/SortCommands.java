@@ -1,14 +1,16 @@
 package io.redisreplicaset.datanode.command.keys;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
-import static io.redisreplicaset.datanode.command.CommandFlag.MOVABLEKEYS;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeySpec;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -49,14 +51,31 @@ final class SortCommands {
     private SortCommands() {}
 
     static void register(CommandTable table) {
-        table.add(KeyCommands.key("sort", -2, "1.0.0", "Sorts elements, and replies or stores them.")
+        table.add(Group.GENERIC
+                .command("sort", -2, "1.0.0", "Sorts elements, and replies or stores them.")
+                .arguments("""
+                        key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
+                        [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token] [STORE=destination:key2]
+                        """)
+                .complexity("O(N+M*log(M))")
                 .flags(WRITE, DENYOOM)
-                .key()
-                .keys(new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1)))
+                .categories(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS)
+                .key(KeyUse.READS)
+                .keys(new KeySpec.ByPattern(KeyUse.READS))
+                .keys(new KeySpec.Untold(
+                        new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES)))
                 .runs(in -> sort(in, true)));
-        table.add(KeyCommands.key("sort_ro", -2, "7.0.0", "Sorts elements, and replies them.")
-                .flags(READONLY, MOVABLEKEYS)
-                .key()
+        table.add(Group.GENERIC
+                .command("sort_ro", -2, "7.0.0", "Sorts elements, and replies them.")
+                .arguments("""
+                        key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
+                        [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]
+                        """)
+                .complexity("O(N+M*log(M))")
+                .flags(READONLY)
+                .categories(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS)
+                .key(KeyUse.READS)
+                .keys(new KeySpec.ByPattern(KeyUse.READS))
                 .runs(in -> sort(in, false)));
     }
 

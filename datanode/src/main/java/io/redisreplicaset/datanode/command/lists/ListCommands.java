@@ -5,12 +5,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -21,56 +22,93 @@ public final class ListCommands {
     private ListCommands() {}
 
     public static void register(CommandTable table) {
-        push(table, "lpush", "1.0.0", "Adds elements to the head of a list.", true, false);
-        push(table, "rpush", "1.0.0", "Adds elements to the tail of a list.", false, false);
-        push(table, "lpushx", "2.2.0", "Adds elements to the head of a list that is there.", true, true);
-        push(table, "rpushx", "2.2.0", "Adds elements to the tail of a list that is there.", false, true);
-        table.add(list("llen", 2, "1.0.0", "How many elements a list has.")
+        table.add(Group.LIST
+                .command("lpush", -3, "1.0.0", "Adds elements to the head of a list.")
+                .arguments("key element...")
+                .complexity("O(1)")
+                .flags(WRITE, DENYOOM, FAST)
+                .key(KeyUse.ADDS)
+                .runs(pushing(true, false)));
+        table.add(Group.LIST
+                .command("rpush", -3, "1.0.0", "Adds elements to the tail of a list.")
+                .arguments("key element...")
+                .complexity("O(1)")
+                .flags(WRITE, DENYOOM, FAST)
+                .key(KeyUse.ADDS)
+                .runs(pushing(false, false)));
+        table.add(Group.LIST
+                .command("lpushx", -3, "2.2.0", "Adds elements to the head of a list that is there.")
+                .arguments("key element...")
+                .complexity("O(1)")
+                .flags(WRITE, DENYOOM, FAST)
+                .key(KeyUse.ADDS)
+                .runs(pushing(true, true)));
+        table.add(Group.LIST
+                .command("rpushx", -3, "2.2.0", "Adds elements to the tail of a list that is there.")
+                .arguments("key element...")
+                .complexity("O(1)")
+                .flags(WRITE, DENYOOM, FAST)
+                .key(KeyUse.ADDS)
+                .runs(pushing(false, true)));
+        table.add(Group.LIST
+                .command("llen", 2, "1.0.0", "How many elements a list has.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> {
                     ListValue list = in.list(in.read(1));
                     in.reply().integer(list == null ? 0 : list.size());
                 }));
-        table.add(list("lindex", 3, "1.0.0", "The element at an index.")
+        table.add(Group.LIST
+                .command("lindex", 3, "1.0.0", "The element at an index.")
+                .arguments("key index:integer")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(ListCommands::elementAt));
-        table.add(list("lrange", 4, "1.0.0", "The elements from one index to another.")
+        table.add(Group.LIST
+                .command("lrange", 4, "1.0.0", "The elements from one index to another.")
+                .arguments("key start:integer stop:integer")
+                .complexity("O(S+N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(ListCommands::range));
-        table.add(list("lset", 4, "1.0.0", "Puts another element in the place of one.")
+        table.add(Group.LIST
+                .command("lset", 4, "1.0.0", "Puts another element in the place of one.")
+                .arguments("key index:integer element")
+                .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(ListCommands::replace));
-        table.add(list("linsert", 5, "2.2.0", "Puts an element before or behind another one.")
+        table.add(Group.LIST
+                .command("linsert", 5, "2.2.0", "Puts an element before or behind another one.")
+                .arguments("key where(BEFORE|AFTER) pivot element")
+                .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.ADDS)
                 .runs(ListCommands::insert));
-        table.add(list("lrem", 4, "1.0.0", "Removes elements that are equal to one.")
+        table.add(Group.LIST
+                .command("lrem", 4, "1.0.0", "Removes elements that are equal to one.")
+                .arguments("key count:integer element")
+                .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(ListCommands::removeEqual));
-        table.add(list("ltrim", 4, "1.0.0", "Removes all but the elements from one index to another.")
+        table.add(Group.LIST
+                .command("ltrim", 4, "1.0.0", "Removes all but the elements from one index to another.")
+                .arguments("key start:integer stop:integer")
+                .complexity("O(N)")
                 .flags(WRITE, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(ListCommands::trim));
         ListSearch.register(table);
         ListPops.register(table);
         ListMoves.register(table);
     }
 
-    static CommandSpec.Builder list(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("list", since, summary);
-    }
-
-    private static void push(
-            CommandTable table, String name, String since, String summary, boolean atHead, boolean onlyIfThere) {
-        table.add(list(name, -3, since, summary)
-                .flags(WRITE, DENYOOM, FAST)
-                .key()
-                .runs(in -> push(in, atHead, onlyIfThere)));
+    private static CommandHandler pushing(boolean atHead, boolean onlyIfThere) {
+        return in -> push(in, atHead, onlyIfThere);
     }
 
     private static void push(Invocation in, boolean atHead, boolean onlyIfThere) {

@@ -7,7 +7,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -24,21 +26,39 @@ final class ListMoves {
     private ListMoves() {}
 
     static void register(CommandTable table) {
-        table.add(ListCommands.list("rpoplpush", 3, "1.2.0", "Moves the last element of a list to the head of another.")
+        table.add(Group.LIST
+                .command("rpoplpush", 3, "1.2.0", "Moves the last element of a list to the head of another.")
+                .arguments("source:key destination:key1")
+                .complexity("O(1)")
+                .deprecated("6.2.0", "LMOVE RIGHT LEFT")
                 .flags(WRITE, DENYOOM)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, AT_ONCE)));
-        table.add(ListCommands.list("lmove", 5, "6.2.0", "Moves an element from an end of a list to one of another.")
+        table.add(Group.LIST
+                .command("lmove", 5, "6.2.0", "Moves an element from an end of a list to one of another.")
+                .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT)")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, ListPops.isHead(in, 3), ListPops.isHead(in, 4), AT_ONCE)));
-        table.add(ListCommands.list("brpoplpush", 4, "2.2.0", "The same as RPOPLPUSH, or waits for an element.")
+        table.add(Group.LIST
+                .command("brpoplpush", 4, "2.2.0", "The same as RPOPLPUSH, or waits for an element.")
+                .arguments("source:key destination:key1 timeout:double")
+                .complexity("O(1)")
+                .deprecated("6.2.0", "BLMOVE RIGHT LEFT")
                 .flags(WRITE, DENYOOM, NOSCRIPT, BLOCKING)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, in.timeoutNanos(3))));
-        table.add(ListCommands.list("blmove", 6, "6.2.0", "The same as LMOVE, or waits for an element.")
+        table.add(Group.LIST
+                .command("blmove", 6, "6.2.0", "The same as LMOVE, or waits for an element.")
+                .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT) timeout:double")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, NOSCRIPT, BLOCKING)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, ListPops.isHead(in, 3), ListPops.isHead(in, 4), in.timeoutNanos(5))));
     }
 

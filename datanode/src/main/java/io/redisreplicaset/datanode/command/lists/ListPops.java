@@ -6,9 +6,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -22,32 +25,56 @@ final class ListPops {
     private ListPops() {}
 
     static void register(CommandTable table) {
-        pop(table, "lpop", "Takes the first elements off a list.", true);
-        pop(table, "rpop", "Takes the last elements off a list.", false);
-        blockingPop(table, "blpop", "Takes the first element off a list, or waits for one.", true);
-        blockingPop(table, "brpop", "Takes the last element off a list, or waits for one.", false);
-        table.add(ListCommands.list("lmpop", -4, "7.0.0", "Takes elements off the first list that has any.")
+        table.add(Group.LIST
+                .command("lpop", -2, "1.0.0", "Takes the first elements off a list.")
+                .arguments("key [count:integer@6.2.0]")
+                .complexity("O(N)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
+                .runs(popping(true)));
+        table.add(Group.LIST
+                .command("rpop", -2, "1.0.0", "Takes the last elements off a list.")
+                .arguments("key [count:integer@6.2.0]")
+                .complexity("O(N)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
+                .runs(popping(false)));
+        table.add(Group.LIST
+                .command("blpop", -3, "2.0.0", "Takes the first element off a list, or waits for one.")
+                .arguments("key... timeout:double")
+                .complexity("O(N)")
+                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
+                .keys(1, -2, KeyUse.READS_AND_REMOVES)
+                .runs(poppingOrWaiting(true)));
+        table.add(Group.LIST
+                .command("brpop", -3, "2.0.0", "Takes the last element off a list, or waits for one.")
+                .arguments("key... timeout:double")
+                .complexity("O(N)")
+                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
+                .keys(1, -2, KeyUse.READS_AND_REMOVES)
+                .runs(poppingOrWaiting(false)));
+        table.add(Group.LIST
+                .command("lmpop", -4, "7.0.0", "Takes elements off the first list that has any.")
+                .arguments("numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
+                .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
-                .countedKeys(1)
+                .countedKeys(1, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 1, false)));
-        table.add(ListCommands.list("blmpop", -5, "7.0.0", "Takes elements off the first list that has any, or waits.")
+        table.add(Group.LIST
+                .command("blmpop", -5, "7.0.0", "Takes elements off the first list that has any, or waits.")
+                .arguments("timeout:double numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
+                .complexity("O(N+M)")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
-                .countedKeys(2)
+                .countedKeys(2, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 2, true)));
     }
 
-    private static void pop(CommandTable table, String name, String summary, boolean atHead) {
-        table.add(ListCommands.list(name, -2, "1.0.0", summary)
-                .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
-                .runs(in -> pop(in, atHead)));
+    private static CommandHandler popping(boolean atHead) {
+        return in -> pop(in, atHead);
     }
 
-    private static void blockingPop(CommandTable table, String name, String summary, boolean atHead) {
-        table.add(ListCommands.list(name, -3, "2.0.0", summary)
-                .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
-                .keys(1, -2, 1)
-                .runs(in -> popOrWait(in, atHead)));
+    private static CommandHandler poppingOrWaiting(boolean atHead) {
+        return in -> popOrWait(in, atHead);
     }
 
     private static void pop(Invocation in, boolean atHead) {

@@ -4,7 +4,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.value.ListValue;
 import java.util.Arrays;
 import java.util.stream.LongStream;
@@ -14,9 +16,12 @@ final class ListSearch {
     private ListSearch() {}
 
     static void register(CommandTable table) {
-        table.add(ListCommands.list("lpos", -3, "6.0.6", "Where in a list an element is.")
+        table.add(Group.LIST
+                .command("lpos", -3, "6.0.6", "Where in a list an element is.")
+                .arguments("key element [RANK=rank:integer] [COUNT=num-matches:integer] [MAXLEN=len:integer]")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(ListSearch::positions));
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.pubsub;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.MAY_REPLICATE;
@@ -7,15 +8,16 @@ import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.PUBSUB;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.SUBSCRIBED;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
+import io.redisreplicaset.datanode.acl.Channels;
 import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.PubSub;
 import io.redisreplicaset.datanode.command.Subscriptions;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -25,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -38,57 +39,100 @@ public final class PubSubCommands {
     private PubSubCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(pubsub("subscribe", -2, "Listens to channels.")
-                .flags(SUBSCRIBED, PUBSUB, NOSCRIPT, LOADING, STALE)
+        table.add(Group.PUBSUB
+                .command("subscribe", -2, "2.0.0", "Listens to channels.")
+                .arguments("channel...")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .channels(Channels.ALL)
                 .runs(PubSubCommands::subscribe));
-        table.add(pubsub("unsubscribe", -1, "Stops listening to channels.")
-                .flags(SUBSCRIBED, PUBSUB, NOSCRIPT, LOADING, STALE)
+        table.add(Group.PUBSUB
+                .command("unsubscribe", -1, "2.0.0", "Stops listening to channels.")
+                .arguments("[channel...]")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .runs(PubSubCommands::unsubscribe));
-        table.add(pubsub("psubscribe", -2, "Listens to all channels that match a pattern.")
-                .flags(SUBSCRIBED, PUBSUB, NOSCRIPT, LOADING, STALE)
+        table.add(Group.PUBSUB
+                .command("psubscribe", -2, "2.0.0", "Listens to all channels that match a pattern.")
+                .arguments("pattern(pattern:pattern)...")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .channels(Channels.PATTERNS)
                 .runs(PubSubCommands::subscribePatterns));
-        table.add(pubsub("punsubscribe", -1, "Stops listening to patterns.")
-                .flags(SUBSCRIBED, PUBSUB, NOSCRIPT, LOADING, STALE)
+        table.add(Group.PUBSUB
+                .command("punsubscribe", -1, "2.0.0", "Stops listening to patterns.")
+                .arguments("[pattern:pattern...]")
+                .complexity("O(N+M)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .runs(PubSubCommands::unsubscribePatterns));
-        table.add(pubsub("publish", 3, "Sends a message to a channel.")
+        table.add(Group.PUBSUB
+                .command("publish", 3, "2.0.0", "Sends a message to a channel.")
+                .arguments("channel message")
+                .complexity("O(N+M)")
                 .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
+                .channels(Channels.FIRST)
                 .runs(PubSubCommands::publish));
-        table.add(shard("ssubscribe", -2, "Listens to shard channels.")
-                .flags(SUBSCRIBED, PUBSUB, NOSCRIPT, LOADING, STALE)
-                .keys(1, -1, 1)
+        table.add(Group.PUBSUB
+                .command("ssubscribe", -2, "7.0.0", "Listens to shard channels.")
+                .arguments("shardchannel...")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .channels(Channels.ALL)
+                .keys(1, -1, KeyUse.NO_KEY)
                 .runs(PubSubCommands::subscribeShards));
-        table.add(shard("sunsubscribe", -1, "Stops listening to shard channels.")
-                .flags(SUBSCRIBED, PUBSUB, NOSCRIPT, LOADING, STALE)
-                .keys(1, -1, 1)
+        table.add(Group.PUBSUB
+                .command("sunsubscribe", -1, "7.0.0", "Stops listening to shard channels.")
+                .arguments("[shardchannel...]")
+                .complexity("O(N)")
+                .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
+                .keys(1, -1, KeyUse.NO_KEY)
                 .runs(PubSubCommands::unsubscribeShards));
-        table.add(shard("spublish", 3, "Sends a message to a shard channel.")
+        table.add(Group.PUBSUB
+                .command("spublish", 3, "7.0.0", "Sends a message to a shard channel.")
+                .arguments("shardchannel message")
+                .complexity("O(N)")
                 .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
-                .key()
+                .channels(Channels.FIRST)
+                .key(KeyUse.NO_KEY)
                 .runs(PubSubCommands::publishToShard));
-        table.add(pubsub("pubsub", -2, "What is listened to.")
-                .sub(open("channels", -2), in -> list(in, in.pubSub().allChannels()))
-                .sub(open("numsub", -2), in -> count(in, in.pubSub()::subscribers))
-                .sub(open("shardchannels", -2), in -> list(in, in.pubSub().allShardChannels()))
-                .sub(open("shardnumsub", -2), in -> count(in, in.pubSub()::shardSubscribers))
-                .sub(open("numpat", 2), in -> in.reply().integer(in.pubSub().patternCount()))
+        table.add(Group.PUBSUB
+                .command("pubsub", -2, "2.8.0", "What is listened to.")
                 .sub(
-                        named("help", 2).flags(LOADING, STALE).docs("pubsub", "6.2.0", "PUBSUB HELP."),
-                        PubSubCommands::help)
+                        named("channels", -2, "2.8.0", "Channels that someone is subscribed to.")
+                                .arguments("[pattern:pattern]")
+                                .help("[<pattern>]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> list(in, in.pubSub().allChannels()))
+                .sub(
+                        named("numpat", 2, "2.8.0", "How many patterns are subscribed to.")
+                                .help("")
+                                .complexity("O(1)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> in.reply().integer(in.pubSub().patternCount()))
+                .sub(
+                        named("numsub", -2, "2.8.0", "How many clients are subscribed to each channel.")
+                                .arguments("[channel...]")
+                                .help("[<channel> ...]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> count(in, in.pubSub()::subscribers))
+                .sub(
+                        named("shardchannels", -2, "7.0.0", "Shard channels that someone is subscribed to.")
+                                .arguments("[pattern:pattern]")
+                                .help("[<pattern>]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> list(in, in.pubSub().allShardChannels()))
+                .sub(
+                        named("shardnumsub", -2, "7.0.0", "How many clients are subscribed to each shard channel.")
+                                .arguments("[shardchannel...]")
+                                .help("[<shardchannel> ...]")
+                                .complexity("O(N)")
+                                .flags(PUBSUB, LOADING, STALE),
+                        in -> count(in, in.pubSub()::shardSubscribers))
+                .sub(HelpText.since("6.2.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder pubsub(String name, int arity, String summary) {
-        return named(name, arity).docs("pubsub", "2.0.0", summary);
-    }
-
-    private static CommandSpec.Builder shard(String name, int arity, String summary) {
-        return named(name, arity).docs("pubsub", "7.0.0", summary);
-    }
-
-    private static CommandSpec.Builder open(String name, int arity) {
-        return named(name, arity)
-                .flags(PUBSUB, LOADING, STALE)
-                .docs("pubsub", "2.8.0", "PUBSUB " + name.toUpperCase(Locale.ROOT) + ".");
     }
 
     private static void subscribe(Invocation in) {
@@ -225,20 +269,5 @@ public final class PubSubCommands {
             in.reply().bulk(in.bytes(i));
             in.reply().integer(subscribers.applyAsInt(new KeyBytes(in.bytes(i))));
         }
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                CHANNELS [<pattern>]
-                    Channels that someone is subscribed to.
-                NUMPAT
-                    How many patterns are subscribed to.
-                NUMSUB [<channel> ...]
-                    How many clients are subscribed to each channel.
-                SHARDCHANNELS [<pattern>]
-                    Shard channels that someone is subscribed to.
-                SHARDNUMSUB [<shardchannel> ...]
-                    How many clients are subscribed to each shard channel.
-                """);
     }
 }

@@ -11,11 +11,11 @@ import static io.redisreplicaset.datanode.command.CommandFlag.NO_ASYNC_LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NO_MULTI;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.STEERS;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Parking;
 import io.redisreplicaset.datanode.command.ReplicationControl;
@@ -29,42 +29,65 @@ public final class ReplicationCommands {
     private ReplicationCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(replication("replicaof", 3, "5.0.0", "Follows another server, or NO ONE.")
-                .flags(CHANGES_ROLE, ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
+        table.add(Group.SERVER
+                .command("replicaof", 3, "5.0.0", "Follows another server, or NO ONE.")
+                .arguments("args(host-port(host port:integer)|no-one(NO ONE))")
+                .complexity("O(1)")
+                .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
                 .runs(ReplicationCommands::replicaOf));
-        table.add(replication("slaveof", 3, "1.0.0", "The old name of REPLICAOF.")
-                .flags(CHANGES_ROLE, ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING)
+        table.add(Group.SERVER
+                .command("slaveof", 3, "1.0.0", "The old name of REPLICAOF.")
+                .arguments("args(host-port(host port:integer)|no-one(NO ONE))")
+                .complexity("O(1)")
+                .deprecated("5.0.0", "REPLICAOF")
+                .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
                 .runs(ReplicationCommands::replicaOf));
-        table.add(replication("failover", -1, "6.2.0", "Changes places with a replica.")
+        table.add(Group.SERVER
+                .command("failover", -1, "6.2.0", "Changes places with a replica.")
+                .arguments("[TO=target(host port:integer [FORCE])] [ABORT] [TIMEOUT=milliseconds:integer]")
+                .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE)
                 .runs(in -> in.node().replication().failover(in)));
-        table.add(replication("psync", -3, "2.8.0", "Between servers: resumes or begins replication.")
+        table.add(Group.SERVER
+                .command("psync", -3, "2.8.0", "Between servers: resumes or begins replication.")
+                .arguments("replicationid offset:integer")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
-        table.add(replication("sync", 1, "1.0.0", "Between servers: begins replication.")
+        table.add(Group.SERVER
+                .command("sync", 1, "1.0.0", "Between servers: begins replication.")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
-        table.add(replication("replconf", -1, "3.0.0", "Between servers: tells about the replica.")
-                .flags(FRAMES_HISTORY, ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY)
+        table.add(Group.SERVER
+                .command("replconf", -1, "3.0.0", "Between servers: tells about the replica.")
+                .complexity("O(1)")
+                .internal()
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, FRAMES_HISTORY)
                 .runs(in -> in.node().replication().replconf(in)));
-        table.add(replication("role", 1, "2.8.12", "Master or replica, and of whom.")
+        table.add(Group.SERVER
+                .command("role", 1, "2.8.12", "Master or replica, and of whom.")
+                .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST)
+                .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.node().replication().role(in.reply())));
-        table.add(named("wait", 3)
-                .docs("generic", "3.0.0", "Waits until replicas have what this client wrote.")
+        table.add(Group.GENERIC
+                .command("wait", 3, "3.0.0", "Waits until replicas have what this client wrote.")
+                .arguments("numreplicas:integer timeout:integer")
+                .complexity("O(1)")
+                .hints("request_policy:all_shards", "response_policy:agg_min")
                 .flags(NOSCRIPT)
+                .categories(Category.CONNECTION)
                 .runs(ReplicationCommands::await));
-        table.add(named("waitaof", 4)
-                .docs("generic", "7.2.0", "Waits until what this client wrote is fsynced, here and on replicas.")
+        table.add(Group.GENERIC
+                .command("waitaof", 4, "7.2.0", "Waits until what this client wrote is fsynced, here and on replicas.")
+                .arguments("numlocal:integer numreplicas:integer timeout:integer")
+                .complexity("O(1)")
                 .flags(NOSCRIPT)
+                .categories(Category.CONNECTION)
                 .runs(WaitAofCommand::run));
-        table.add(replication("replicaset", -2, "7.0.0", "Between the operator and the nodes of a set.")
-                .flags(STEERS, ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
+        table.add(Group.SERVER
+                .command("replicaset", -2, "7.0.0", "Between the operator and the nodes of a set.")
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY, STEERS)
                 .runs(in -> in.node().membership().run(in)));
-    }
-
-    private static CommandSpec.Builder replication(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("server", since, summary);
     }
 
     private static void replicaOf(Invocation in) {

@@ -1,23 +1,25 @@
 package io.redisreplicaset.datanode.command.scripts;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
-import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
+import static io.redisreplicaset.datanode.command.CommandFlag.NO_MANDATORY_KEYS;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
+import static io.redisreplicaset.datanode.command.CommandFlag.RUNS_SCRIPT;
+import static io.redisreplicaset.datanode.command.CommandFlag.SKIP_MONITOR;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
-import static io.redisreplicaset.datanode.command.scripts.ScriptCommands.runs;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.FunctionControl;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.Node;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.persistence.rdb.LibrariesPayload;
@@ -37,67 +39,105 @@ public final class FunctionCommands {
     private static final int NAME = 1;
     private static final int KEY_COUNT = 2;
 
-    private static final String HELP = """
-            LOAD [REPLACE] <FUNCTION CODE>
-                Add a library of functions. Its text begins with a line such as: #!lua name=mylib
-            DELETE <LIBRARY NAME>
-                Delete a library with its functions.
-            LIST [LIBRARYNAME PATTERN] [WITHCODE]
-                The libraries and their functions, and on request the text of each library.
-            STATS
-                Which function runs, and how many libraries and functions there are.
-            KILL
-                End the function that runs, unless it has changed something.
-            FLUSH [ASYNC|SYNC]
-                Delete all libraries. Both words mean the same here.
-            DUMP
-                All libraries as one value.
-            RESTORE <PAYLOAD> [FLUSH|APPEND|REPLACE]
-                Add the libraries of such a value. Where one is there already, that is an error; with REPLACE the old
-                one makes way, and with FLUSH all old ones do.
-            """;
-
     private FunctionCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(runs("fcall", "7.0.0", "Calls a function.")
-                .flags(MAY_REPLICATE)
+        table.add(Group.SCRIPTING
+                .command("fcall", -3, "7.0.0", "Calls a function.")
+                .arguments("function numkeys:integer [key...] [arg...]")
+                .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy(FunctionCommands::said)
                 .runs(FunctionCommands::call));
-        table.add(runs("fcall_ro", "7.0.0", "Calls a function that changes nothing.")
-                .flags(READONLY)
+        table.add(Group.SCRIPTING
+                .command("fcall_ro", -3, "7.0.0", "Calls a function that changes nothing.")
+                .arguments("function numkeys:integer [key...] [arg...]")
+                .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy(FunctionCommands::said)
                 .runs(FunctionCommands::call));
-        table.add(named("function", -2)
-                .docs("scripting", "7.0.0", "Keeps libraries of functions.")
-                .sub(sub("delete", 3, "Deletes a library.").flags(WRITE, FREES_MEMORY), FunctionCommands::delete)
-                .sub(sub("dump", 2, "Gives all libraries as one value."), FunctionCommands::dump)
-                .sub(sub("flush", -2, "Deletes all libraries.").flags(WRITE, FREES_MEMORY), FunctionCommands::flush)
+        table.add(Group.SCRIPTING
+                .command("function", -2, "7.0.0", "Keeps libraries of functions.")
                 .sub(
-                        named("help", 2)
-                                .docs("scripting", "7.0.0", "Tells about the subcommands.")
-                                .flags(LOADING, STALE),
-                        in -> HelpText.reply(in, HELP))
-                .sub(sub("kill", 2, "Ends the function that runs.").flags(ALLOW_BUSY), in -> {
-                    in.node().scripts().kill(true);
-                    in.reply().ok();
-                })
-                .sub(sub("list", -2, "Tells of libraries and their functions."), FunctionList::reply)
-                .sub(sub("load", -3, "Adds a library.").flags(WRITE, DENYOOM), FunctionCommands::load)
-                .sub(sub("restore", -3, "Adds libraries that DUMP has given.").flags(WRITE, DENYOOM), in -> {
-                    restore(in);
-                    in.changed();
-                    in.reply().ok();
-                })
+                        named("load", -3, "7.0.0", "Adds a library.")
+                                .arguments("[REPLACE] function-code")
+                                .help(
+                                        "[REPLACE] <FUNCTION CODE>",
+                                        "Add a library of functions. Its text begins with a line such as:"
+                                                + " #!lua name=mylib")
+                                .complexity("O(1)")
+                                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                                .flags(WRITE, DENYOOM, NOSCRIPT),
+                        FunctionCommands::load)
                 .sub(
-                        sub("stats", 2, "Tells which function runs, and how many there are.")
-                                .flags(ALLOW_BUSY),
+                        named("delete", 3, "7.0.0", "Deletes a library.")
+                                .arguments("library-name")
+                                .help("<LIBRARY NAME>", "Delete a library with its functions.")
+                                .complexity("O(1)")
+                                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                                .flags(WRITE, NOSCRIPT, FREES_MEMORY),
+                        FunctionCommands::delete)
+                .sub(
+                        named("list", -2, "7.0.0", "Tells of libraries and their functions.")
+                                .arguments("[LIBRARYNAME=library-name-pattern] [WITHCODE]")
+                                .help(
+                                        "[LIBRARYNAME PATTERN] [WITHCODE]",
+                                        "The libraries and their functions, and on request the text of each library.")
+                                .complexity("O(N)")
+                                .hints("nondeterministic_output_order")
+                                .flags(NOSCRIPT),
+                        FunctionList::reply)
+                .sub(
+                        named("stats", 2, "7.0.0", "Tells which function runs, and how many there are.")
+                                .help("", "Which function runs, and how many libraries and functions there are.")
+                                .complexity("O(1)")
+                                .hints(
+                                        "nondeterministic_output",
+                                        "request_policy:all_shards",
+                                        "response_policy:special")
+                                .flags(NOSCRIPT, ALLOW_BUSY),
                         FunctionList::stats)
+                .sub(
+                        named("kill", 2, "7.0.0", "Ends the function that runs.")
+                                .help("", "End the function that runs, unless it has changed something.")
+                                .complexity("O(1)")
+                                .hints("request_policy:all_shards", "response_policy:one_succeeded")
+                                .flags(NOSCRIPT, ALLOW_BUSY),
+                        in -> {
+                            in.node().scripts().kill(true);
+                            in.reply().ok();
+                        })
+                .sub(
+                        named("flush", -2, "7.0.0", "Deletes all libraries.")
+                                .arguments("[async(ASYNC|SYNC)]")
+                                .help("[ASYNC|SYNC]", "Delete all libraries. Both words mean the same here.")
+                                .complexity("O(N)")
+                                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                                .flags(WRITE, NOSCRIPT, FREES_MEMORY),
+                        FunctionCommands::flush)
+                .sub(
+                        named("dump", 2, "7.0.0", "Gives all libraries as one value.")
+                                .help("", "All libraries as one value.")
+                                .complexity("O(N)")
+                                .flags(NOSCRIPT),
+                        FunctionCommands::dump)
+                .sub(
+                        named("restore", -3, "7.0.0", "Adds libraries that DUMP has given.")
+                                .arguments("serialized-value [policy(FLUSH|APPEND|REPLACE)]")
+                                .help("<PAYLOAD> [FLUSH|APPEND|REPLACE]", """
+                                Add the libraries of such a value. Where one is there already, that is an error; with REPLACE the old
+                                one makes way, and with FLUSH all old ones do.
+                                """)
+                                .complexity("O(N)")
+                                .hints("request_policy:all_shards", "response_policy:all_succeeded")
+                                .flags(WRITE, DENYOOM, NOSCRIPT),
+                        in -> {
+                            restore(in);
+                            in.changed();
+                            in.reply().ok();
+                        })
+                .sub(HelpText.since("7.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-    }
-
-    private static CommandSpec.Builder sub(String name, int arity, String summary) {
-        return named(name, arity).flags(NOSCRIPT).docs("scripting", "7.0.0", summary);
     }
 
     // ------------------------------------------------------------------ calling

@@ -1,21 +1,21 @@
 package io.redisreplicaset.datanode.command.scripts;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
-import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.MAY_REPLICATE;
-import static io.redisreplicaset.datanode.command.CommandFlag.MOVABLEKEYS;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.NO_MANDATORY_KEYS;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.RUNS_SCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.SKIP_MONITOR;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
+import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.Node;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.script.Script;
@@ -34,53 +34,90 @@ public final class ScriptCommands {
     private static final int KEY_COUNT = 2;
     private static final int DIGEST_CHARS = 40;
 
-    private static final List<String> HELP = List.of(
-            "SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
-            "DEBUG (YES|SYNC|NO)",
-            "    Set the debug mode for subsequent scripts executed.",
-            "EXISTS <sha1> [<sha1> ...]",
-            "    Return information about the existence of the scripts in the script cache.",
-            "FLUSH [ASYNC|SYNC]",
-            "    Flush the Lua scripts cache. Very dangerous on replicas.",
-            "    When called without the optional mode argument, the behavior is determined by the",
-            "    lazyfree-lazy-user-flush configuration directive. Valid modes are:",
-            "    * ASYNC: Asynchronously flush the scripts cache.",
-            "    * SYNC: Synchronously flush the scripts cache.",
-            "KILL",
-            "    Kill the currently executing Lua script.",
-            "LOAD <script>",
-            "    Load a script into the scripts cache without executing it.",
-            "HELP",
-            "    Prints this help.");
-
     private ScriptCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(runs("eval", "2.6.0", "Runs a script.")
-                .flags(MAY_REPLICATE)
+        table.add(Group.SCRIPTING
+                .command("eval", -3, "2.6.0", "Runs a script.")
+                .arguments("script numkeys:integer [key...] [arg...]")
+                .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy((_, request) -> saidByText(request))
                 .runs(in -> run(in, evaluated(in))));
-        table.add(runs("evalsha", "2.6.0", "Runs a script that the server knows.")
-                .flags(MAY_REPLICATE)
+        table.add(Group.SCRIPTING
+                .command("evalsha", -3, "2.6.0", "Runs a script that the server knows.")
+                .arguments("sha1 numkeys:integer [key...] [arg...]")
+                .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy(ScriptCommands::saidByKnown)
                 .runs(in -> run(in, known(in))));
-        table.add(runs("eval_ro", "7.0.0", "Runs a script that changes nothing.")
-                .flags(READONLY)
+        table.add(Group.SCRIPTING
+                .command("eval_ro", -3, "7.0.0", "Runs a script that changes nothing.")
+                .arguments("script numkeys:integer [key...] [arg...]")
+                .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy((_, request) -> saidByText(request))
                 .runs(in -> run(in, evaluated(in))));
-        table.add(runs("evalsha_ro", "7.0.0", "Runs a script that the server knows, and that changes nothing.")
-                .flags(READONLY)
+        table.add(Group.SCRIPTING
+                .command("evalsha_ro", -3, "7.0.0", "Runs a script that the server knows, and that changes nothing.")
+                .arguments("sha1 numkeys:integer [key...] [arg...]")
+                .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
+                .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy(ScriptCommands::saidByKnown)
                 .runs(in -> run(in, known(in))));
-        table.add(script());
-    }
-
-    /// A command that runs what its first argument names, with keys behind their number.
-    static CommandSpec.Builder runs(String name, String since, String summary) {
-        return named(name, -3)
-                .flags(NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, MOVABLEKEYS, RUNS_SCRIPT)
-                .countedKeys(KEY_COUNT)
-                .docs("scripting", since, summary);
+        table.add(Group.SCRIPTING
+                .command("script", -2, "2.6.0", "Keeps and ends scripts.")
+                .sub(
+                        named("debug", 3, "3.2.0", "Would turn the debugger on.")
+                                .arguments("mode(YES|SYNC|NO)")
+                                .help("(YES|SYNC|NO)", "Set the debug mode for subsequent scripts executed.")
+                                .complexity("O(1)")
+                                .flags(NOSCRIPT),
+                        ScriptCommands::debug)
+                .sub(
+                        named("exists", -3, "2.6.0", "Which scripts the server knows.")
+                                .arguments("sha1...")
+                                .help(
+                                        "<sha1> [<sha1> ...]",
+                                        "Return information about the existence of the scripts in the script cache.")
+                                .complexity("O(N)")
+                                .hints("request_policy:all_shards", "response_policy:agg_logical_and")
+                                .flags(NOSCRIPT),
+                        ScriptCommands::exists)
+                .sub(
+                        named("flush", -2, "2.6.0", "Forgets all scripts.")
+                                .arguments("[async(ASYNC|SYNC)@6.2.0]")
+                                .help("[ASYNC|SYNC]", """
+                                Flush the Lua scripts cache. Very dangerous on replicas.
+                                When called without the optional mode argument, the behavior is determined by the
+                                lazyfree-lazy-user-flush configuration directive. Valid modes are:
+                                * ASYNC: Asynchronously flush the scripts cache.
+                                * SYNC: Synchronously flush the scripts cache.
+                                """)
+                                .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .flags(NOSCRIPT),
+                        ScriptCommands::flush)
+                .sub(
+                        named("kill", 2, "2.6.0", "Ends the script that runs.")
+                                .help("", "Kill the currently executing Lua script.")
+                                .complexity("O(1)")
+                                .hints("request_policy:all_shards", "response_policy:one_succeeded")
+                                .flags(NOSCRIPT, ALLOW_BUSY),
+                        in -> {
+                            in.node().scripts().kill(false);
+                            in.reply().ok();
+                        })
+                .sub(
+                        named("load", 3, "2.6.0", "Keeps a script, and tells its digest.")
+                                .arguments("script")
+                                .help("<script>", "Load a script into the scripts cache without executing it.")
+                                .complexity("O(N)")
+                                .hints("request_policy:all_nodes", "response_policy:all_succeeded")
+                                .flags(NOSCRIPT, STALE),
+                        ScriptCommands::load)
+                .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
+                .container());
     }
 
     private static @Nullable Set<ScriptFlag> saidByText(Request request) {
@@ -91,33 +128,6 @@ public final class ScriptCommands {
     private static @Nullable Set<ScriptFlag> saidByKnown(Node node, Request request) {
         Script script = node.scripts().cache().find(request.text(1));
         return script != null && script.isDeclared() ? script.flags() : null;
-    }
-
-    private static CommandSpec.Builder sub(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("scripting", since, summary);
-    }
-
-    private static CommandSpec script() {
-        return named("script", -2)
-                .docs("scripting", "2.6.0", "Keeps and ends scripts.")
-                .sub(sub("debug", 3, "3.2.0", "Would turn the debugger on.").flags(NOSCRIPT), ScriptCommands::debug)
-                .sub(
-                        sub("exists", -3, "2.6.0", "Which scripts the server knows.")
-                                .flags(NOSCRIPT),
-                        ScriptCommands::exists)
-                .sub(sub("flush", -2, "2.6.0", "Forgets all scripts.").flags(NOSCRIPT), ScriptCommands::flush)
-                .sub(
-                        sub("help", 2, "5.0.0", "Tells about the subcommands.").flags(LOADING, STALE),
-                        in -> in.reply().lines(HELP))
-                .sub(sub("kill", 2, "2.6.0", "Ends the script that runs.").flags(NOSCRIPT, ALLOW_BUSY), in -> {
-                    in.node().scripts().kill(false);
-                    in.reply().ok();
-                })
-                .sub(
-                        sub("load", 3, "2.6.0", "Keeps a script, and tells its digest.")
-                                .flags(NOSCRIPT, STALE),
-                        ScriptCommands::load)
-                .container();
     }
 
     // ------------------------------------------------------------------ running

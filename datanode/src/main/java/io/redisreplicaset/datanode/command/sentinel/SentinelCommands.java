@@ -9,10 +9,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.STEERS;
 import static io.redisreplicaset.datanode.command.CommandFlag.SUBSCRIBED;
 
+import io.redisreplicaset.datanode.command.CommandBuilder;
 import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.NodeControl;
@@ -27,12 +29,11 @@ import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The table of a Sentinel's port. No command in it touches data.
 public final class SentinelCommands {
@@ -87,17 +88,27 @@ public final class SentinelCommands {
                 .add(like(ofNode, "publish")
                         .flags(PUBSUB, FAST)
                         .runs(in -> write(in.reply(), sentinel.get().published(in.text(1), in.text(2)))))
-                .add(sentinelCommand());
+                .add(sentinelCommand(this::run));
     }
 
-    private CommandSpec sentinelCommand() {
-        CommandSpec.Builder command = always("sentinel", -2).flags(ADMIN).docs("sentinel", "2.8.4", "Asks a Sentinel.");
+    /// SENTINEL, for ACL rules: they can name it also where there is no Sentinel to run it.
+    public static CommandSpec forRules() {
+        return sentinelCommand((_, subcommand) -> {
+            throw new IllegalStateException("no Sentinel is there for " + subcommand);
+        });
+    }
+
+    private static CommandSpec sentinelCommand(BiConsumer<Invocation, Subcommand> run) {
+        CommandBuilder command = always(Group.SENTINEL.command("sentinel", -2, "2.8.4", "Asks a Sentinel."))
+                .flags(ADMIN);
         for (Subcommand each : Subcommand.values()) {
             command.sub(
-                    always(each.word(), each.arity()).flags(ADMIN).docs("sentinel", each.since(), each.summary()),
-                    in -> run(in, each));
+                    always(CommandBuilder.named(each.word(), each.arity(), each.since(), each.summary()))
+                            .help(each.usage())
+                            .flags(ADMIN),
+                    in -> run.accept(in, each));
         }
-        return command.sub(always("help", 2).docs("sentinel", "6.2.0", "SENTINEL HELP."), SentinelCommands::help)
+        return command.sub(always(HelpText.since("6.2.0")), HelpText.OF_SUBCOMMANDS)
                 .container();
     }
 
@@ -105,18 +116,13 @@ public final class SentinelCommands {
         return Objects.requireNonNull(table.named(name), name);
     }
 
-    private static CommandSpec.Builder like(CommandTable ofNode, String name) {
-        CommandSpec spec = named(ofNode, name);
-        return always(name, spec.arity()).docs(spec.group(), spec.since(), spec.summary());
+    private static CommandBuilder like(CommandTable ofNode, String name) {
+        return always(CommandBuilder.like(named(ofNode, name)));
     }
 
     /// A command that is answered whatever state the data of the process are in.
-    private static CommandSpec.Builder always(String name, int arity) {
-        return CommandSpec.named(name, arity).flags(LOADING, STALE, ALLOW_BUSY, STEERS);
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, Stream.of(Subcommand.values()).map(Subcommand::help).collect(Collectors.joining()));
+    private static CommandBuilder always(CommandBuilder command) {
+        return command.flags(LOADING, STALE, ALLOW_BUSY, STEERS);
     }
 
     private void run(Invocation in, Subcommand subcommand) {

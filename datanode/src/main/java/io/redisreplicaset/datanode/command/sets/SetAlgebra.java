@@ -4,9 +4,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.value.ElementWalk;
@@ -31,24 +34,78 @@ final class SetAlgebra {
     }
 
     static void register(CommandTable table) {
-        register(table, "sinter", "Members that all of the sets have.", SetAlgebra::intersect);
-        register(table, "sunion", "Members that any of the sets has.", SetAlgebra::unite);
-        register(table, "sdiff", "Members of the first set that no other has.", SetAlgebra::subtract);
-        table.add(SetCommands.set("sintercard", -3, "7.0.0", "How many members all of the sets have.")
+        table.add(Group.SET
+                .command("sinter", -2, "1.0.0", "Members that all of the sets have.")
+                .arguments("key...")
+                .complexity("O(N*M)")
+                .hints("nondeterministic_output_order")
                 .flags(READONLY)
-                .countedKeys(1)
+                .keys(1, -1, KeyUse.READS)
+                .runs(replying(SetAlgebra::intersect)));
+        table.add(Group.SET
+                .command(
+                        "sinterstore",
+                        -3,
+                        "1.0.0",
+                        "Members that all of the sets have. They become a set of their own.")
+                .arguments("destination:key key:key1...")
+                .complexity("O(N*M)")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.UPDATES)
+                .keys(2, -1, KeyUse.READS)
+                .runs(storing(SetAlgebra::intersect)));
+        table.add(Group.SET
+                .command("sunion", -2, "1.0.0", "Members that any of the sets has.")
+                .arguments("key...")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
+                .flags(READONLY)
+                .keys(1, -1, KeyUse.READS)
+                .runs(replying(SetAlgebra::unite)));
+        table.add(Group.SET
+                .command(
+                        "sunionstore", -3, "1.0.0", "Members that any of the sets has. They become a set of their own.")
+                .arguments("destination:key key:key1...")
+                .complexity("O(N)")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.OVERWRITES)
+                .keys(2, -1, KeyUse.READS)
+                .runs(storing(SetAlgebra::unite)));
+        table.add(Group.SET
+                .command("sdiff", -2, "1.0.0", "Members of the first set that no other has.")
+                .arguments("key...")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
+                .flags(READONLY)
+                .keys(1, -1, KeyUse.READS)
+                .runs(replying(SetAlgebra::subtract)));
+        table.add(Group.SET
+                .command(
+                        "sdiffstore",
+                        -3,
+                        "1.0.0",
+                        "Members of the first set that no other has. They become a set of their own.")
+                .arguments("destination:key key:key1...")
+                .complexity("O(N)")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.OVERWRITES)
+                .keys(2, -1, KeyUse.READS)
+                .runs(storing(SetAlgebra::subtract)));
+        table.add(Group.SET
+                .command("sintercard", -3, "7.0.0", "How many members all of the sets have.")
+                .arguments("numkeys:integer key... [LIMIT=limit:integer]")
+                .complexity("O(N*M)")
+                .flags(READONLY)
+                .countedKeys(1, KeyUse.READS)
                 .runs(SetAlgebra::countCommon));
     }
 
-    private static void register(CommandTable table, String name, String summary, Operation operation) {
-        table.add(SetCommands.set(name, -2, "1.0.0", summary)
-                .flags(READONLY)
-                .keys(1, -1, 1)
-                .runs(in -> reply(in, operation)));
-        table.add(SetCommands.set(name + "store", -3, "1.0.0", summary + " They become a set of their own.")
-                .flags(WRITE, DENYOOM)
-                .keys(1, -1, 1)
-                .runs(in -> store(in, operation, name + "store")));
+    private static CommandHandler replying(Operation operation) {
+        return in -> reply(in, operation);
+    }
+
+    private static CommandHandler storing(Operation operation) {
+        return in -> store(in, operation, in.spec().name());
     }
 
     private static List<@Nullable SetValue> sets(Invocation in, int from, int to) {

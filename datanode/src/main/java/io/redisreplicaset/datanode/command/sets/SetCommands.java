@@ -5,13 +5,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ElementRemoval;
 import io.redisreplicaset.datanode.command.ElementScan;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -24,47 +24,70 @@ public final class SetCommands {
     private SetCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(set("sadd", -3, "1.0.0", "Adds members to a set.")
+        table.add(Group.SET
+                .command("sadd", -3, "1.0.0", "Adds members to a set.")
+                .arguments("key member...")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.ADDS)
                 .runs(SetCommands::add));
-        table.add(set("srem", -3, "1.0.0", "Removes members.")
+        table.add(Group.SET
+                .command("srem", -3, "1.0.0", "Removes members.")
+                .arguments("key member...")
+                .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(SetCommands::remove));
-        table.add(set("smove", 4, "1.0.0", "Moves a member to another set.")
+        table.add(Group.SET
+                .command("smove", 4, "1.0.0", "Moves a member to another set.")
+                .arguments("source:key destination:key1 member")
+                .complexity("O(1)")
                 .flags(WRITE, FAST)
-                .keys(1, 2, 1)
+                .key(KeyUse.READS_AND_REMOVES)
+                .key(2, KeyUse.ADDS)
                 .runs(SetCommands::move));
-        table.add(set("sismember", 3, "1.0.0", "Whether something is a member.")
+        table.add(Group.SET
+                .command("sismember", 3, "1.0.0", "Whether something is a member.")
+                .arguments("key member")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> in.reply().integer(contains(in, in.set(in.read(1)), 2) ? 1 : 0)));
-        table.add(set("smismember", -3, "6.2.0", "Which of several are members.")
+        table.add(Group.SET
+                .command("smismember", -3, "6.2.0", "Which of several are members.")
+                .arguments("key member...")
+                .complexity("O(N)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SetCommands::areMembers));
-        table.add(set("scard", 2, "1.0.0", "How many members a set has.")
+        table.add(Group.SET
+                .command("scard", 2, "1.0.0", "How many members a set has.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> {
                     SetValue set = in.set(in.read(1));
                     in.reply().integer(set == null ? 0 : set.size());
                 }));
-        table.add(set("smembers", 2, "1.0.0", "All members.")
+        table.add(Group.SET
+                .command("smembers", 2, "1.0.0", "All members.")
+                .arguments("key")
+                .complexity("O(N)")
+                .hints("nondeterministic_output_order")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SetCommands::members));
-        table.add(set("sscan", -3, "2.8.0", "Walks over the members, a few at a time.")
+        table.add(Group.SET
+                .command("sscan", -3, "2.8.0", "Walks over the members, a few at a time.")
+                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SetCommands::scan));
         SetDraws.register(table);
         SetAlgebra.register(table);
-    }
-
-    static CommandSpec.Builder set(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("set", since, summary);
     }
 
     private static boolean contains(Invocation in, @Nullable SetValue set, int index) {

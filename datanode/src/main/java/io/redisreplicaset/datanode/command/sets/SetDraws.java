@@ -9,9 +9,11 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Draws;
 import io.redisreplicaset.datanode.command.Draws.Drawn;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -32,13 +34,21 @@ final class SetDraws {
     private SetDraws() {}
 
     static void register(CommandTable table) {
-        table.add(SetCommands.set("spop", -2, "1.0.0", "Members drawn at random, which are removed.")
+        table.add(Group.SET
+                .command("spop", -2, "1.0.0", "Members drawn at random, which are removed.")
+                .arguments("key [count:integer@3.2.0]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.READS_AND_REMOVES)
                 .runs(SetDraws::pop));
-        table.add(SetCommands.set("srandmember", -2, "1.0.0", "Members drawn at random.")
+        table.add(Group.SET
+                .command("srandmember", -2, "1.0.0", "Members drawn at random.")
+                .arguments("key [count:integer@2.6.0]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SetDraws::draw));
     }
 

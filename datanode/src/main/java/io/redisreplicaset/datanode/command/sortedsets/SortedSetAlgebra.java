@@ -4,10 +4,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
-import io.redisreplicaset.datanode.command.KeySpec;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
@@ -21,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -72,32 +73,90 @@ final class SortedSetAlgebra {
     private record Options(DoubleBinaryOperator aggregate, boolean showsScores, List<Source> sources) {}
 
     static void register(CommandTable table) {
-        for (Operation operation : Operation.values()) {
-            String name = "z" + operation.name().toLowerCase(Locale.ROOT);
-            table.add(SortedSetCommands.sortedSet(name, -3, "6.2.0", summary(operation))
-                    .flags(READONLY)
-                    .countedKeys(1)
-                    .runs(in -> reply(in, operation)));
-            String since = operation == Operation.DIFF ? "6.2.0" : "2.0.0";
-            table.add(SortedSetCommands.sortedSet(
-                            name + "store", -4, since, summary(operation) + " They become a sorted set of their own.")
-                    .flags(WRITE, DENYOOM)
-                    .key()
-                    .keys(new KeySpec.Counted(2))
-                    .runs(in -> store(in, operation)));
-        }
-        table.add(SortedSetCommands.sortedSet("zintercard", -3, "7.0.0", "How many members all of the sets have.")
+        table.add(Group.SORTED_SET
+                .command("zunion", -3, "6.2.0", "Members that any of the sets has.")
+                .arguments("""
+                        numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
+                        [WITHSCORES]
+                        """)
+                .complexity("O(M*log(M))")
                 .flags(READONLY)
-                .countedKeys(1)
+                .countedKeys(1, KeyUse.READS)
+                .runs(replying(Operation.UNION)));
+        table.add(Group.SORTED_SET
+                .command(
+                        "zunionstore",
+                        -4,
+                        "2.0.0",
+                        "Members that any of the sets has. They become a sorted set of their own.")
+                .arguments("""
+                        destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
+                        [AGGREGATE=aggregate(SUM|MIN|MAX)]
+                        """)
+                .complexity("O(M log(M))")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.OVERWRITES)
+                .countedKeys(2, KeyUse.READS)
+                .runs(storing(Operation.UNION)));
+        table.add(Group.SORTED_SET
+                .command("zinter", -3, "6.2.0", "Members that all of the sets have.")
+                .arguments("""
+                        numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
+                        [WITHSCORES]
+                        """)
+                .complexity("O(M*log(M))")
+                .flags(READONLY)
+                .countedKeys(1, KeyUse.READS)
+                .runs(replying(Operation.INTER)));
+        table.add(Group.SORTED_SET
+                .command(
+                        "zinterstore",
+                        -4,
+                        "2.0.0",
+                        "Members that all of the sets have. They become a sorted set of their own.")
+                .arguments("""
+                        destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
+                        [AGGREGATE=aggregate(SUM|MIN|MAX)]
+                        """)
+                .complexity("O(M*log(M))")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.OVERWRITES)
+                .countedKeys(2, KeyUse.READS)
+                .runs(storing(Operation.INTER)));
+        table.add(Group.SORTED_SET
+                .command("zdiff", -3, "6.2.0", "Members of the first set that no other has.")
+                .arguments("numkeys:integer key... [WITHSCORES]")
+                .complexity("O(L + (N-K)log(N))")
+                .flags(READONLY)
+                .countedKeys(1, KeyUse.READS)
+                .runs(replying(Operation.DIFF)));
+        table.add(Group.SORTED_SET
+                .command(
+                        "zdiffstore",
+                        -4,
+                        "6.2.0",
+                        "Members of the first set that no other has. They become a sorted set of their own.")
+                .arguments("destination:key numkeys:integer key:key1...")
+                .complexity("O(L + (N-K)log(N))")
+                .flags(WRITE, DENYOOM)
+                .key(KeyUse.OVERWRITES)
+                .countedKeys(2, KeyUse.READS)
+                .runs(storing(Operation.DIFF)));
+        table.add(Group.SORTED_SET
+                .command("zintercard", -3, "7.0.0", "How many members all of the sets have.")
+                .arguments("numkeys:integer key... [LIMIT=limit:integer]")
+                .complexity("O(N*K)")
+                .flags(READONLY)
+                .countedKeys(1, KeyUse.READS)
                 .runs(SortedSetAlgebra::countCommon));
     }
 
-    private static String summary(Operation operation) {
-        return switch (operation) {
-            case UNION -> "Members that any of the sets has.";
-            case INTER -> "Members that all of the sets have.";
-            case DIFF -> "Members of the first set that no other has.";
-        };
+    private static CommandHandler replying(Operation operation) {
+        return in -> reply(in, operation);
+    }
+
+    private static CommandHandler storing(Operation operation) {
+        return in -> store(in, operation);
     }
 
     private static int keys(Invocation in, int countAt) {

@@ -6,7 +6,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -18,13 +20,22 @@ final class SortedSetChanges {
     private SortedSetChanges() {}
 
     static void register(CommandTable table) {
-        table.add(SortedSetCommands.sortedSet("zadd", -4, "1.2.0", "Gives members their scores.")
+        table.add(Group.SORTED_SET
+                .command("zadd", -4, "1.2.0", "Gives members their scores.")
+                .arguments("""
+                        key [condition(NX|XX)@3.0.2] [comparison(GT|LT)@6.2.0] [CH=change:token@3.0.2]
+                        [INCR=increment:token@3.0.2] score_member(score:double member)...
+                        """)
+                .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(SortedSetChanges::add));
-        table.add(SortedSetCommands.sortedSet("zincrby", 4, "1.2.0", "Adds to the score of a member.")
+        table.add(Group.SORTED_SET
+                .command("zincrby", 4, "1.2.0", "Adds to the score of a member.")
+                .arguments("key increment:integer member")
+                .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> change(in, new Options(false, false, false, false, false, true, 2))));
     }
 

@@ -4,17 +4,17 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.Draws;
 import io.redisreplicaset.datanode.command.Draws.Drawn;
 import io.redisreplicaset.datanode.command.ElementRemoval;
 import io.redisreplicaset.datanode.command.ElementScan;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyBytes;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -32,49 +32,71 @@ public final class SortedSetCommands {
     private SortedSetCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(sortedSet("zrem", -3, "1.2.0", "Removes members.")
+        table.add(Group.SORTED_SET
+                .command("zrem", -3, "1.2.0", "Removes members.")
+                .arguments("key member...")
+                .complexity("O(M*log(N))")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(SortedSetCommands::remove));
-        table.add(sortedSet("zcard", 2, "1.2.0", "How many members a sorted set has.")
+        table.add(Group.SORTED_SET
+                .command("zcard", 2, "1.2.0", "How many members a sorted set has.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> {
                     SortedSetValue set = in.sortedSet(in.read(1));
                     in.reply().integer(set == null ? 0 : set.size());
                 }));
-        table.add(sortedSet("zscore", 3, "1.2.0", "The score of a member.")
+        table.add(Group.SORTED_SET
+                .command("zscore", 3, "1.2.0", "The score of a member.")
+                .arguments("key member")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> replyScore(in, in.sortedSet(in.read(1)), 2)));
-        table.add(sortedSet("zmscore", -3, "6.2.0", "The scores of several members.")
+        table.add(Group.SORTED_SET
+                .command("zmscore", -3, "6.2.0", "The scores of several members.")
+                .arguments("key member...")
+                .complexity("O(N)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SortedSetCommands::scores));
-        table.add(sortedSet("zrank", 3, "2.0.0", "How many members come before one.")
+        table.add(Group.SORTED_SET
+                .command("zrank", 3, "2.0.0", "How many members come before one.")
+                .arguments("key member")
+                .complexity("O(log(N))")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> rank(in, false)));
-        table.add(sortedSet("zrevrank", 3, "2.0.0", "How many members come behind one.")
+        table.add(Group.SORTED_SET
+                .command("zrevrank", 3, "2.0.0", "How many members come behind one.")
+                .arguments("key member")
+                .complexity("O(log(N))")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> rank(in, true)));
-        table.add(sortedSet("zscan", -3, "2.8.0", "Walks over the members, a few at a time.")
+        table.add(Group.SORTED_SET
+                .command("zscan", -3, "2.8.0", "Walks over the members, a few at a time.")
+                .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SortedSetCommands::scan));
-        table.add(sortedSet("zrandmember", -2, "6.2.0", "Members drawn at random.")
+        table.add(Group.SORTED_SET
+                .command("zrandmember", -2, "6.2.0", "Members drawn at random.")
+                .arguments("key [options(count:integer [WITHSCORES])]")
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(SortedSetCommands::random));
         SortedSetChanges.register(table);
         SortedSetRanges.register(table);
         SortedSetPops.register(table);
         SortedSetAlgebra.register(table);
-    }
-
-    static CommandSpec.Builder sortedSet(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("sorted-set", since, summary);
     }
 
     static double score(Invocation in, @Nullable SortedSetValue set, int index) {

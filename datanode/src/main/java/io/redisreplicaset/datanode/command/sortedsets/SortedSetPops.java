@@ -6,9 +6,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -21,33 +24,56 @@ final class SortedSetPops {
     private SortedSetPops() {}
 
     static void register(CommandTable table) {
-        pop(table, "zpopmin", "Takes the members of the lowest scores.", true);
-        pop(table, "zpopmax", "Takes the members of the highest scores.", false);
-        blockingPop(table, "bzpopmin", "Takes the member of the lowest score, or waits for one.", true);
-        blockingPop(table, "bzpopmax", "Takes the member of the highest score, or waits for one.", false);
-        table.add(SortedSetCommands.sortedSet("zmpop", -4, "7.0.0", "Takes members of the first set that has any.")
+        table.add(Group.SORTED_SET
+                .command("zpopmin", -2, "5.0.0", "Takes the members of the lowest scores.")
+                .arguments("key [count:integer]")
+                .complexity("O(log(N)*M)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
+                .runs(popping(true)));
+        table.add(Group.SORTED_SET
+                .command("zpopmax", -2, "5.0.0", "Takes the members of the highest scores.")
+                .arguments("key [count:integer]")
+                .complexity("O(log(N)*M)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
+                .runs(popping(false)));
+        table.add(Group.SORTED_SET
+                .command("bzpopmin", -3, "5.0.0", "Takes the member of the lowest score, or waits for one.")
+                .arguments("key... timeout:double")
+                .complexity("O(log(N))")
+                .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
+                .keys(1, -2, KeyUse.READS_AND_REMOVES)
+                .runs(poppingOrWaiting(true)));
+        table.add(Group.SORTED_SET
+                .command("bzpopmax", -3, "5.0.0", "Takes the member of the highest score, or waits for one.")
+                .arguments("key... timeout:double")
+                .complexity("O(log(N))")
+                .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
+                .keys(1, -2, KeyUse.READS_AND_REMOVES)
+                .runs(poppingOrWaiting(false)));
+        table.add(Group.SORTED_SET
+                .command("zmpop", -4, "7.0.0", "Takes members of the first set that has any.")
+                .arguments("numkeys:integer key... where(MIN|MAX) [COUNT=count:integer]")
+                .complexity("O(M*log(N))")
                 .flags(WRITE, FREES_MEMORY)
-                .countedKeys(1)
+                .countedKeys(1, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 1, false)));
-        table.add(SortedSetCommands.sortedSet(
-                        "bzmpop", -5, "7.0.0", "Takes members of the first set that has any, or waits.")
+        table.add(Group.SORTED_SET
+                .command("bzmpop", -5, "7.0.0", "Takes members of the first set that has any, or waits.")
+                .arguments("timeout:double numkeys:integer key... where(MIN|MAX) [COUNT=count:integer]")
+                .complexity("O(M*log(N))")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)
-                .countedKeys(2)
+                .countedKeys(2, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 2, true)));
     }
 
-    private static void pop(CommandTable table, String name, String summary, boolean isLowest) {
-        table.add(SortedSetCommands.sortedSet(name, -2, "5.0.0", summary)
-                .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
-                .runs(in -> pop(in, isLowest)));
+    private static CommandHandler popping(boolean isLowest) {
+        return in -> pop(in, isLowest);
     }
 
-    private static void blockingPop(CommandTable table, String name, String summary, boolean isLowest) {
-        table.add(SortedSetCommands.sortedSet(name, -3, "5.0.0", summary)
-                .flags(WRITE, FAST, NOSCRIPT, BLOCKING, FREES_MEMORY)
-                .keys(1, -2, 1)
-                .runs(in -> popOrWait(in, isLowest)));
+    private static CommandHandler poppingOrWaiting(boolean isLowest) {
+        return in -> popOrWait(in, isLowest);
     }
 
     private static void pop(Invocation in, boolean isLowest) {

@@ -6,9 +6,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
+import io.redisreplicaset.datanode.command.CommandHandler;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.value.SortedSetValue;
@@ -18,52 +21,120 @@ final class SortedSetRanges {
     private SortedSetRanges() {}
 
     static void register(CommandTable table) {
-        range(table, "zrange", "1.2.0", "Members from one place to another.", RangeQuery.Kind.ANY, false);
-        range(table, "zrevrange", "1.2.0", "The same as ZRANGE with REV.", RangeQuery.Kind.POSITIONS, true);
-        range(table, "zrangebyscore", "1.0.5", "The same as ZRANGE with BYSCORE.", RangeQuery.Kind.SCORES, false);
-        range(
-                table,
-                "zrevrangebyscore",
-                "2.2.0",
-                "The same as ZRANGE with BYSCORE and REV.",
-                RangeQuery.Kind.SCORES,
-                true);
-        range(table, "zrangebylex", "2.8.9", "The same as ZRANGE with BYLEX.", RangeQuery.Kind.MEMBERS, false);
-        range(
-                table,
-                "zrevrangebylex",
-                "2.8.9",
-                "The same as ZRANGE with BYLEX and REV.",
-                RangeQuery.Kind.MEMBERS,
-                true);
-        table.add(SortedSetCommands.sortedSet("zrangestore", -5, "6.2.0", "Copies a range to a sorted set of its own.")
+        table.add(Group.SORTED_SET
+                .command("zrange", -4, "1.2.0", "Members from one place to another.")
+                .arguments("""
+                        key start stop [sortby(BYSCORE|BYLEX)@6.2.0] [REV@6.2.0]
+                        [LIMIT=offset_count(offset:integer count:integer)@6.2.0] [WITHSCORES]
+                        """)
+                .complexity("O(log(N)+M)")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(listing(RangeQuery.Kind.ANY, false)));
+        table.add(Group.SORTED_SET
+                .command("zrevrange", -4, "1.2.0", "The same as ZRANGE with REV.")
+                .arguments("key start:integer stop:integer [WITHSCORES]")
+                .complexity("O(log(N)+M)")
+                .deprecated("6.2.0", "ZRANGE REV")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(listing(RangeQuery.Kind.POSITIONS, true)));
+        table.add(Group.SORTED_SET
+                .command("zrangebyscore", -4, "1.0.5", "The same as ZRANGE with BYSCORE.")
+                .arguments("""
+                        key min:double max:double [WITHSCORES@2.0.0]
+                        [LIMIT=offset_count(offset:integer count:integer)]
+                        """)
+                .complexity("O(log(N)+M)")
+                .deprecated("6.2.0", "ZRANGE BYSCORE")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(listing(RangeQuery.Kind.SCORES, false)));
+        table.add(Group.SORTED_SET
+                .command("zrevrangebyscore", -4, "2.2.0", "The same as ZRANGE with BYSCORE and REV.")
+                .arguments("key max:double min:double [WITHSCORES] [LIMIT=offset_count(offset:integer count:integer)]")
+                .complexity("O(log(N)+M)")
+                .deprecated("6.2.0", "ZRANGE REV BYSCORE")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(listing(RangeQuery.Kind.SCORES, true)));
+        table.add(Group.SORTED_SET
+                .command("zrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX.")
+                .arguments("key min max [LIMIT=offset_count(offset:integer count:integer)]")
+                .complexity("O(log(N)+M)")
+                .deprecated("6.2.0", "ZRANGE BYLEX")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(listing(RangeQuery.Kind.MEMBERS, false)));
+        table.add(Group.SORTED_SET
+                .command("zrevrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX and REV.")
+                .arguments("key max min [LIMIT=offset_count(offset:integer count:integer)]")
+                .complexity("O(log(N)+M)")
+                .deprecated("6.2.0", "ZRANGE REV BYLEX")
+                .flags(READONLY)
+                .key(KeyUse.READS)
+                .runs(listing(RangeQuery.Kind.MEMBERS, true)));
+        table.add(Group.SORTED_SET
+                .command("zrangestore", -5, "6.2.0", "Copies a range to a sorted set of its own.")
+                .arguments("""
+                        dst:key src:key1 min max [sortby(BYSCORE|BYLEX)] [REV]
+                        [LIMIT=offset_count(offset:integer count:integer)]
+                        """)
+                .complexity("O(log(N)+M)")
                 .flags(WRITE, DENYOOM)
-                .keys(1, 2, 1)
+                .key(KeyUse.OVERWRITES)
+                .key(2, KeyUse.READS)
                 .runs(SortedSetRanges::store));
-        count(table, "zcount", "2.0.0", "How many members have a score between two.", RangeQuery.Kind.SCORES);
-        count(table, "zlexcount", "2.8.9", "How many members lie between two.", RangeQuery.Kind.MEMBERS);
-        remove(table, "zremrangebyrank", "2.0.0", RangeQuery.Kind.POSITIONS);
-        remove(table, "zremrangebyscore", "1.2.0", RangeQuery.Kind.SCORES);
-        remove(table, "zremrangebylex", "2.8.9", RangeQuery.Kind.MEMBERS);
+        table.add(Group.SORTED_SET
+                .command("zcount", 4, "2.0.0", "How many members have a score between two.")
+                .arguments("key min:double max:double")
+                .complexity("O(log(N))")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(counting(RangeQuery.Kind.SCORES)));
+        table.add(Group.SORTED_SET
+                .command("zlexcount", 4, "2.8.9", "How many members lie between two.")
+                .arguments("key min max")
+                .complexity("O(log(N))")
+                .flags(READONLY, FAST)
+                .key(KeyUse.READS)
+                .runs(counting(RangeQuery.Kind.MEMBERS)));
+        table.add(Group.SORTED_SET
+                .command("zremrangebyrank", 4, "2.0.0", "Removes the members from one place to another.")
+                .arguments("key start:integer stop:integer")
+                .complexity("O(log(N)+M)")
+                .flags(WRITE, FREES_MEMORY)
+                .key(KeyUse.REMOVES)
+                .runs(removing(RangeQuery.Kind.POSITIONS)));
+        table.add(Group.SORTED_SET
+                .command("zremrangebyscore", 4, "1.2.0", "Removes the members from one place to another.")
+                .arguments("key min:double max:double")
+                .complexity("O(log(N)+M)")
+                .flags(WRITE, FREES_MEMORY)
+                .key(KeyUse.REMOVES)
+                .runs(removing(RangeQuery.Kind.SCORES)));
+        table.add(Group.SORTED_SET
+                .command("zremrangebylex", 4, "2.8.9", "Removes the members from one place to another.")
+                .arguments("key min max")
+                .complexity("O(log(N)+M)")
+                .flags(WRITE, FREES_MEMORY)
+                .key(KeyUse.REMOVES)
+                .runs(removing(RangeQuery.Kind.MEMBERS)));
     }
 
-    private static void range(
-            CommandTable table, String name, String since, String summary, RangeQuery.Kind kind, boolean isReversed) {
-        table.add(SortedSetCommands.sortedSet(name, -4, since, summary)
-                .flags(READONLY)
-                .key()
-                .runs(in -> {
-                    RangeQuery query = RangeQuery.parse(in, 2, kind, isReversed, false);
-                    SortedSetValue set = in.sortedSet(in.read(1));
-                    MemberReply reply = new MemberReply(in.reply(), query.showsScores());
-                    if (set == null) {
-                        in.reply().array(0);
-                    } else {
-                        RangeQuery.Positions positions = query.positions(set);
-                        reply.begin(positions.size());
-                        positions.forEach(set, reply);
-                    }
-                }));
+    private static CommandHandler listing(RangeQuery.Kind kind, boolean isReversed) {
+        return in -> {
+            RangeQuery query = RangeQuery.parse(in, 2, kind, isReversed, false);
+            SortedSetValue set = in.sortedSet(in.read(1));
+            MemberReply reply = new MemberReply(in.reply(), query.showsScores());
+            if (set == null) {
+                in.reply().array(0);
+            } else {
+                RangeQuery.Positions positions = query.positions(set);
+                reply.begin(positions.size());
+                positions.forEach(set, reply);
+            }
+        };
     }
 
     private static void store(Invocation in) {
@@ -78,22 +149,16 @@ final class SortedSetRanges {
         in.reply().integer(size);
     }
 
-    private static void count(CommandTable table, String name, String since, String summary, RangeQuery.Kind kind) {
-        table.add(SortedSetCommands.sortedSet(name, 4, since, summary)
-                .flags(READONLY, FAST)
-                .key()
-                .runs(in -> {
-                    RangeQuery query = RangeQuery.parse(in, 2, kind, false, false);
-                    SortedSetValue set = in.sortedSet(in.read(1));
-                    in.reply().integer(set == null ? 0 : query.positions(set).size());
-                }));
+    private static CommandHandler counting(RangeQuery.Kind kind) {
+        return in -> {
+            RangeQuery query = RangeQuery.parse(in, 2, kind, false, false);
+            SortedSetValue set = in.sortedSet(in.read(1));
+            in.reply().integer(set == null ? 0 : query.positions(set).size());
+        };
     }
 
-    private static void remove(CommandTable table, String name, String since, RangeQuery.Kind kind) {
-        table.add(SortedSetCommands.sortedSet(name, 4, since, "Removes the members from one place to another.")
-                .flags(WRITE, FREES_MEMORY)
-                .key()
-                .runs(in -> remove(in, kind)));
+    private static CommandHandler removing(RangeQuery.Kind kind) {
+        return in -> remove(in, kind);
     }
 
     private static void remove(Invocation in, RangeQuery.Kind kind) {

@@ -5,8 +5,10 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
 import io.redisreplicaset.datanode.value.PendingEntry;
@@ -33,14 +35,25 @@ final class GroupClaims {
     private GroupClaims() {}
 
     static void register(CommandTable table) {
-        table.add(StreamCommands.stream("xclaim", -6, "5.0.0", "Gives pending entries to another consumer.")
+        table.add(Group.STREAM
+                .command("xclaim", -6, "5.0.0", "Gives pending entries to another consumer.")
+                .arguments("""
+                        key group consumer min-idle-time 'ID'... [IDLE=ms:integer]
+                        [TIME=unix-time-milliseconds:unix-time] [RETRYCOUNT=count:integer] [FORCE] [JUSTID]
+                        [LASTID=id]
+                        """)
+                .complexity("O(log N)")
+                .hints("nondeterministic_output")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(GroupClaims::claim));
-        table.add(StreamCommands.stream(
-                        "xautoclaim", -6, "6.2.0", "Gives entries that are pending for long to another consumer.")
+        table.add(Group.STREAM
+                .command("xautoclaim", -6, "6.2.0", "Gives entries that are pending for long to another consumer.")
+                .arguments("key group consumer min-idle-time start [COUNT=count:integer] [JUSTID]")
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(GroupClaims::claimNext));
     }
 

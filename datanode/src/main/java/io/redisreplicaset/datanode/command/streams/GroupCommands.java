@@ -1,17 +1,18 @@
 package io.redisreplicaset.datanode.command.streams;
 
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
-import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
-import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
@@ -27,44 +28,73 @@ final class GroupCommands {
     private GroupCommands() {}
 
     static void register(CommandTable table) {
-        table.add(StreamCommands.stream("xgroup", -2, "5.0.0", "Makes, changes and removes consumer groups.")
+        table.add(Group.STREAM
+                .command("xgroup", -2, "5.0.0", "Makes, changes and removes consumer groups.")
                 .sub(
-                        StreamCommands.stream("create", -5, "5.0.0", "Makes a consumer group.")
+                        named("create", -5, "5.0.0", "Makes a consumer group.")
+                                .arguments("""
+                                key groupname id('ID'|'$'=new_id:token) [MKSTREAM] [ENTRIESREAD=entries_read:integer]
+                                """)
+                                .help("<key> <groupname> <id|$> [option]", """
+                                Make a group that goes on behind an id. Options:
+                                MKSTREAM makes the stream, too; ENTRIESREAD says how many entries the group has read.
+                                """)
+                                .complexity("O(1)")
                                 .flags(WRITE, DENYOOM)
-                                .keys(2, 2, 1),
+                                .key(2, KeyUse.ADDS),
                         GroupCommands::create)
                 .sub(
-                        StreamCommands.stream("setid", -5, "5.0.0", "Changes the last delivered id of a group.")
-                                .flags(WRITE)
-                                .keys(2, 2, 1),
-                        GroupCommands::setId)
-                .sub(
-                        StreamCommands.stream("destroy", 4, "5.0.0", "Removes a consumer group.")
-                                .flags(WRITE, FREES_MEMORY)
-                                .keys(2, 2, 1),
-                        GroupCommands::destroy)
-                .sub(
-                        StreamCommands.stream("createconsumer", 5, "6.2.0", "Makes a consumer.")
+                        named("createconsumer", 5, "6.2.0", "Makes a consumer.")
+                                .arguments("key groupname consumername")
+                                .help("<key> <groupname> <consumer>", "Make a consumer.")
+                                .complexity("O(1)")
                                 .flags(WRITE, DENYOOM)
-                                .keys(2, 2, 1),
+                                .key(2, KeyUse.ADDS),
                         GroupCommands::createConsumer)
                 .sub(
-                        StreamCommands.stream("delconsumer", 5, "5.0.0", "Removes a consumer.")
+                        named("delconsumer", 5, "5.0.0", "Removes a consumer.")
+                                .arguments("key groupname consumername")
+                                .help(
+                                        "<key> <groupname> <consumer>",
+                                        "Remove a consumer with all that it has not acknowledged.")
+                                .complexity("O(1)")
                                 .flags(WRITE, FREES_MEMORY)
-                                .keys(2, 2, 1),
+                                .key(2, KeyUse.REMOVES),
                         GroupCommands::deleteConsumer)
                 .sub(
-                        StreamCommands.stream("help", 2, "5.0.0", "XGROUP HELP.")
-                                .flags(LOADING, STALE),
-                        GroupCommands::help)
+                        named("destroy", 4, "5.0.0", "Removes a consumer group.")
+                                .arguments("key groupname")
+                                .help("<key> <groupname>", "Remove a group.")
+                                .complexity("O(N)")
+                                .flags(WRITE, FREES_MEMORY)
+                                .key(2, KeyUse.REMOVES),
+                        GroupCommands::destroy)
+                .sub(
+                        named("setid", -5, "5.0.0", "Changes the last delivered id of a group.")
+                                .arguments("key groupname id('ID'|'$'=new_id:token) [ENTRIESREAD=entries_read:integer]")
+                                .help(
+                                        "<key> <groupname> <id|$> [ENTRIESREAD entries_read]",
+                                        "Let a group go on behind another id.")
+                                .complexity("O(1)")
+                                .flags(WRITE)
+                                .key(2, KeyUse.UPDATES),
+                        GroupCommands::setId)
+                .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-        table.add(StreamCommands.stream("xack", -4, "5.0.0", "Acknowledges entries, which are pending no more.")
+        table.add(Group.STREAM
+                .command("xack", -4, "5.0.0", "Acknowledges entries, which are pending no more.")
+                .arguments("key group 'ID'...")
+                .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(GroupCommands::acknowledge));
-        table.add(StreamCommands.stream("xpending", -3, "5.0.0", "What consumers have not acknowledged.")
+        table.add(Group.STREAM
+                .command("xpending", -3, "5.0.0", "What consumers have not acknowledged.")
+                .arguments("key group [filters([IDLE=min-idle-time:integer@6.2.0] start end count:integer [consumer])]")
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(GroupCommands::pending));
     }
 
@@ -182,22 +212,6 @@ final class GroupCommands {
             happened(in, "xgroup-delconsumer");
         }
         in.reply().integer(pending);
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                CREATE <key> <groupname> <id|$> [option]
-                    Make a group that goes on behind an id. Options:
-                    MKSTREAM makes the stream, too; ENTRIESREAD says how many entries the group has read.
-                CREATECONSUMER <key> <groupname> <consumer>
-                    Make a consumer.
-                DELCONSUMER <key> <groupname> <consumer>
-                    Remove a consumer with all that it has not acknowledged.
-                DESTROY <key> <groupname>
-                    Remove a group.
-                SETID <key> <groupname> <id|$> [ENTRIESREAD entries_read]
-                    Let a group go on behind another id.
-                """);
     }
 
     // ------------------------------------------------------------------ what is not acknowledged

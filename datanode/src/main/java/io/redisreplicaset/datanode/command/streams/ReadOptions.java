@@ -3,14 +3,12 @@ package io.redisreplicaset.datanode.command.streams;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeySpec;
+import io.redisreplicaset.datanode.command.KeyUse;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// The words of XREAD and XREADGROUP.
 final class ReadOptions {
-    /// Knows each option of [#parse(int)] that takes arguments.
-    static final KeySpec KEYS = new KeySpec.HalfAfterOption("streams", Map.of("block", 1, "count", 1, "group", 2));
-
     /// Longer than any process lives, and no overflow when it is added to a clock.
     private static final long MOST_NANOS = Long.MAX_VALUE / 2;
 
@@ -118,5 +116,11 @@ final class ReadOptions {
     /// Where the id for a key stands.
     int idAt(int keyIndex) {
         return keyIndex + keys;
+    }
+
+    /// Knows each option of [#parse(int)] that takes arguments. Redis tells even of XREADGROUP that it only reads.
+    static KeySpec keySpec(int toldFrom) {
+        return new KeySpec.HalfAfterOption(
+                "streams", toldFrom, Map.of("block", 1, "count", 1, "group", 2), KeyUse.READS);
     }
 }

@@ -7,7 +7,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -24,13 +26,30 @@ final class StreamAdds {
     private StreamAdds() {}
 
     static void register(CommandTable table) {
-        table.add(StreamCommands.stream("xadd", -5, "5.0.0", "Adds an entry to a stream.")
+        table.add(Group.STREAM
+                .command("xadd", -5, "5.0.0", "Adds an entry to a stream.")
+                .arguments("""
+                        key [NOMKSTREAM@6.2.0]
+                        [trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
+                            threshold [LIMIT=count:integer@6.2.0])]
+                        id_or_auto('*'=auto_id:token|'ID') field_value(field value)...
+                        """)
+                .complexity("O(1)")
+                .hints("nondeterministic_output")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(StreamAdds::add));
-        table.add(StreamCommands.stream("xtrim", -4, "5.0.0", "Removes the first entries of a stream.")
+        table.add(Group.STREAM
+                .command("xtrim", -4, "5.0.0", "Removes the first entries of a stream.")
+                .arguments("""
+                        key
+                        trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
+                            threshold [LIMIT=count:integer@6.2.0])
+                        """)
+                .complexity("O(N)")
+                .hints("nondeterministic_output")
                 .flags(WRITE, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(StreamAdds::trim));
     }
 

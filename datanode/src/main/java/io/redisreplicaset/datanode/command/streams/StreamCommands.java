@@ -5,12 +5,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.value.GroupReader;
 import io.redisreplicaset.datanode.value.StreamId;
@@ -22,38 +22,52 @@ public final class StreamCommands {
     private StreamCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(stream("xlen", 2, "5.0.0", "How many entries a stream has.")
+        table.add(Group.STREAM
+                .command("xlen", 2, "5.0.0", "How many entries a stream has.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(in -> {
                     StreamValue stream = in.stream(in.read(1));
                     in.reply().integer(stream == null ? 0 : stream.size());
                 }));
-        table.add(stream("xrange", -4, "5.0.0", "The entries from one id to another.")
+        table.add(Group.STREAM
+                .command("xrange", -4, "5.0.0", "The entries from one id to another.")
+                .arguments("key start end [COUNT=count:integer]")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> range(in, false)));
-        table.add(stream("xrevrange", -4, "5.0.0", "The entries from one id to another, the last one first.")
+        table.add(Group.STREAM
+                .command("xrevrange", -4, "5.0.0", "The entries from one id to another, the last one first.")
+                .arguments("key end start [COUNT=count:integer]")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(in -> range(in, true)));
-        table.add(stream("xdel", -3, "5.0.0", "Deletes entries.")
+        table.add(Group.STREAM
+                .command("xdel", -3, "5.0.0", "Deletes entries.")
+                .arguments("key 'ID'...")
+                .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key()
+                .key(KeyUse.REMOVES)
                 .runs(StreamCommands::delete));
-        table.add(stream("xsetid", -3, "5.0.0", "Changes the last id of a stream.")
+        table.add(Group.STREAM
+                .command("xsetid", -3, "5.0.0", "Changes the last id of a stream.")
+                .arguments("""
+                        key last-id [ENTRIESADDED=entries_added:integer@7.0.0]
+                        [MAXDELETEDID=max_deleted_entry_id@7.0.0]
+                        """)
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(StreamCommands::setId));
         StreamAdds.register(table);
         StreamReads.register(table);
         GroupCommands.register(table);
         GroupClaims.register(table);
         StreamInfo.register(table);
-    }
-
-    static CommandSpec.Builder stream(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("stream", since, summary);
     }
 
     private static void range(Invocation in, boolean isBackwards) {

@@ -1,13 +1,14 @@
 package io.redisreplicaset.datanode.command.streams;
 
-import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
+import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
-import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.value.ConsumerGroup;
 import io.redisreplicaset.datanode.value.ConsumerReader;
@@ -26,23 +27,36 @@ final class StreamInfo {
     private StreamInfo() {}
 
     static void register(CommandTable table) {
-        table.add(StreamCommands.stream("xinfo", -2, "5.0.0", "Tells of streams, their groups and consumers.")
+        table.add(Group.STREAM
+                .command("xinfo", -2, "5.0.0", "Tells of streams, their groups and consumers.")
                 .sub(
-                        StreamCommands.stream("stream", -3, "5.0.0", "Tells of a stream.")
+                        named("consumers", 4, "5.0.0", "Tells of the consumers of a group.")
+                                .arguments("key groupname")
+                                .help("<key> <groupname>", "Tell of the consumers of a group.")
+                                .complexity("O(1)")
+                                .hints("nondeterministic_output")
                                 .flags(READONLY)
-                                .keys(2, 2, 1),
-                        StreamInfo::stream)
+                                .key(2, KeyUse.READS),
+                        StreamInfo::consumers)
                 .sub(
-                        StreamCommands.stream("groups", 3, "5.0.0", "Tells of the groups of a stream.")
+                        named("groups", 3, "5.0.0", "Tells of the groups of a stream.")
+                                .arguments("key")
+                                .help("<key>", "Tell of the groups of a stream.")
+                                .complexity("O(1)")
                                 .flags(READONLY)
-                                .keys(2, 2, 1),
+                                .key(2, KeyUse.READS),
                         StreamInfo::groups)
                 .sub(
-                        StreamCommands.stream("consumers", 4, "5.0.0", "Tells of the consumers of a group.")
+                        named("stream", -3, "5.0.0", "Tells of a stream.")
+                                .arguments("key [FULL=full([COUNT=count:integer])]")
+                                .help(
+                                        "<key> [FULL [COUNT <count>]",
+                                        "Tell of a stream; with FULL also its entries, groups and consumers.")
+                                .complexity("O(1)")
                                 .flags(READONLY)
-                                .keys(2, 2, 1),
-                        StreamInfo::consumers)
-                .sub(StreamCommands.stream("help", 2, "5.0.0", "XINFO HELP.").flags(LOADING, STALE), StreamInfo::help)
+                                .key(2, KeyUse.READS),
+                        StreamInfo::stream)
+                .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
     }
 
@@ -195,16 +209,5 @@ final class StreamInfo {
             number(reply, "pending", consumer.pendingCount());
             number(reply, "idle", Math.max(0, in.nowMillis() - consumer.seenMillis()));
         });
-    }
-
-    private static void help(Invocation in) {
-        HelpText.reply(in, """
-                CONSUMERS <key> <groupname>
-                    Tell of the consumers of a group.
-                GROUPS <key>
-                    Tell of the groups of a stream.
-                STREAM <key> [FULL [COUNT <count>]
-                    Tell of a stream; with FULL also its entries, groups and consumers.
-                """);
     }
 }

@@ -6,6 +6,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.resp.Request;
@@ -28,15 +29,23 @@ final class StreamReads {
     private StreamReads() {}
 
     static void register(CommandTable table) {
-        table.add(StreamCommands.stream(
-                        "xread", -4, "5.0.0", "The entries of streams behind an id, or the next ones to come.")
+        table.add(Group.STREAM
+                .command("xread", -4, "5.0.0", "The entries of streams behind an id, or the next ones to come.")
+                .arguments("[COUNT=count:integer] [BLOCK=milliseconds:integer] STREAMS=streams(key... 'ID'...)")
+                .complexity("O(N)")
                 .flags(READONLY, BLOCKING)
-                .keys(ReadOptions.KEYS)
+                .keys(ReadOptions.keySpec(1))
                 .runs(StreamReads::read));
-        table.add(StreamCommands.stream(
+        table.add(Group.STREAM
+                .command(
                         "xreadgroup", -7, "5.0.0", "Entries of streams for a consumer of a group, or the next to come.")
+                .arguments("""
+                        GROUP=group_consumer(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]
+                        [NOACK] STREAMS=streams(key... 'ID'...)
+                        """)
+                .complexity("O(M)")
                 .flags(WRITE, BLOCKING)
-                .keys(ReadOptions.KEYS)
+                .keys(ReadOptions.keySpec(4))
                 .runs(StreamReads::readAsConsumer));
     }
 

@@ -4,7 +4,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
@@ -16,9 +18,12 @@ final class LcsCommand {
     private LcsCommand() {}
 
     static void register(CommandTable table) {
-        table.add(StringCommands.string("lcs", -3, "7.0.0", "The longest sequence that two strings have in common.")
+        table.add(Group.STRING
+                .command("lcs", -3, "7.0.0", "The longest sequence that two strings have in common.")
+                .arguments("key1:key key2:key [LEN] [IDX] [MINMATCHLEN=len:integer] [WITHMATCHLEN]")
+                .complexity("O(N*M)")
                 .flags(READONLY)
-                .keys(1, 2, 1)
+                .keys(1, 2, KeyUse.READS)
                 .runs(LcsCommand::run));
     }
 

@@ -6,7 +6,9 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
@@ -24,25 +26,40 @@ final class NumberCommands {
     private NumberCommands() {}
 
     static void register(CommandTable table) {
-        table.add(StringCommands.string("incr", 2, "1.0.0", "Adds one to the number in a key.")
+        table.add(Group.STRING
+                .command("incr", 2, "1.0.0", "Adds one to the number in a key.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, 1)));
-        table.add(StringCommands.string("decr", 2, "1.0.0", "Takes one from the number in a key.")
+        table.add(Group.STRING
+                .command("decr", 2, "1.0.0", "Takes one from the number in a key.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, -1)));
-        table.add(StringCommands.string("incrby", 3, "1.0.0", "Adds to the number in a key.")
+        table.add(Group.STRING
+                .command("incrby", 3, "1.0.0", "Adds to the number in a key.")
+                .arguments("key increment:integer")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, in.whole(2))));
-        table.add(StringCommands.string("decrby", 3, "1.0.0", "Takes from the number in a key.")
+        table.add(Group.STRING
+                .command("decrby", 3, "1.0.0", "Takes from the number in a key.")
+                .arguments("key decrement:integer")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(NumberCommands::decrBy));
-        table.add(StringCommands.string("incrbyfloat", 3, "2.6.0", "Adds a decimal fraction to the number in a key.")
+        table.add(Group.STRING
+                .command("incrbyfloat", 3, "2.6.0", "Adds a decimal fraction to the number in a key.")
+                .arguments("key increment:double")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(NumberCommands::incrByFloat));
     }
 

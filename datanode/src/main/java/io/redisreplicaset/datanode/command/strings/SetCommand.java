@@ -3,10 +3,12 @@ package io.redisreplicaset.datanode.command.strings;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.ExpireTime;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.keyspace.StoredString;
+import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.ArrayList;
@@ -222,5 +224,15 @@ final class SetCommand {
         in.delete(1, key);
         boolean lazily = in.node().settings().isOn(Directives.LAZY_EXPIRE);
         in.propagateInstead(Ascii.bytes(lazily ? "UNLINK" : "DEL"), in.bytes(1));
+    }
+
+    /// Only with GET does SET tell what the key held.
+    static KeyUse keyUse(Request request) {
+        for (int i = 3; i < request.count(); i++) {
+            if (request.is(i, "get")) {
+                return KeyUse.READS_AND_UPDATES;
+            }
+        }
+        return KeyUse.OVERWRITES;
     }
 }

@@ -5,12 +5,13 @@ import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeySpec;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -28,80 +29,142 @@ public final class StringCommands {
     private StringCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(string("get", 2, "1.0.0", "The value of a key.")
+        table.add(Group.STRING
+                .command("get", 2, "1.0.0", "The value of a key.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.READS)
                 .runs(StringCommands::get));
-        table.add(string("set", -3, "1.0.0", "Gives a key a value, whatever it held.")
+        table.add(Group.STRING
+                .command("set", -3, "1.0.0", "Gives a key a value, whatever it held.")
+                .arguments("""
+                        key value [condition(NX|XX)@2.6.12] [GET@6.2.0]
+                        [expiration(EX=seconds:integer@2.6.12|PX=milliseconds:integer@2.6.12|
+                            EXAT=unix-time-seconds:unix-time@6.2.0|PXAT=unix-time-milliseconds:unix-time@6.2.0|
+                            KEEPTTL@6.0.0)]
+                        """)
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
+                .keyUseBy(SetCommand::keyUse)
                 .runs(SetCommand::set));
-        table.add(string("setnx", 3, "1.0.0", "Gives a key a value if it has none.")
+        table.add(Group.STRING
+                .command("setnx", 3, "1.0.0", "Gives a key a value if it has none.")
+                .arguments("key value")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.CREATES)
                 .runs(SetCommand::setNx));
-        table.add(string("setex", 4, "2.0.0", "Gives a key a value and a time to live in seconds.")
+        table.add(Group.STRING
+                .command("setex", 4, "2.0.0", "Gives a key a value and a time to live in seconds.")
+                .arguments("key seconds:integer value")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.OVERWRITES)
                 .runs(SetCommand::setEx));
-        table.add(string("psetex", 4, "2.6.0", "Gives a key a value and a time to live in milliseconds.")
+        table.add(Group.STRING
+                .command("psetex", 4, "2.6.0", "Gives a key a value and a time to live in milliseconds.")
+                .arguments("key milliseconds:integer value")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.OVERWRITES)
                 .runs(SetCommand::pSetEx));
-        table.add(string("getset", 3, "1.0.0", "Gives a key a value and returns the one before.")
+        table.add(Group.STRING
+                .command("getset", 3, "1.0.0", "Gives a key a value and returns the one before.")
+                .arguments("key value")
+                .complexity("O(1)")
+                .deprecated("6.2.0", "SET !GET")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(StringCommands::getSet));
-        table.add(string("getdel", 2, "6.2.0", "The value of a key, which is then deleted.")
-                .flags(FREES_MEMORY, WRITE, FAST)
-                .key()
+        table.add(Group.STRING
+                .command("getdel", 2, "6.2.0", "The value of a key, which is then deleted.")
+                .arguments("key")
+                .complexity("O(1)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::getDel));
-        table.add(string("delifeq", 3, "9.0.0", "Deletes a key that has this value.")
-                .flags(FREES_MEMORY, WRITE, FAST)
-                .key()
+        table.add(Group.STRING
+                .command("delifeq", 3, "9.0.0", "Deletes a key that has this value.")
+                .arguments("key value")
+                .complexity("O(1)")
+                .flags(WRITE, FAST, FREES_MEMORY)
+                .key(KeyUse.DELETES)
                 .runs(StringCommands::deleteIfEqual));
-        table.add(string("getex", -2, "6.2.0", "The value of a key, and a new time to live for it.")
+        table.add(Group.STRING
+                .command("getex", -2, "6.2.0", "The value of a key, and a new time to live for it.")
+                .arguments("""
+                        key
+                        [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
+                            PXAT=unix-time-milliseconds:unix-time|PERSIST)]
+                        """)
+                .complexity("O(1)")
                 .flags(WRITE, FAST)
-                .key()
+                .key(KeyUse.READS_AND_UPDATES)
                 .runs(SetCommand::getEx));
-        table.add(string("strlen", 2, "2.2.0", "The length of a value in bytes.")
+        table.add(Group.STRING
+                .command("strlen", 2, "2.2.0", "The length of a value in bytes.")
+                .arguments("key")
+                .complexity("O(1)")
                 .flags(READONLY, FAST)
-                .key()
+                .key(KeyUse.INSPECTS)
                 .runs(StringCommands::strLen));
-        table.add(string("append", 3, "2.0.0", "Adds bytes to the end of a value.")
+        table.add(Group.STRING
+                .command("append", 3, "2.0.0", "Adds bytes to the end of a value.")
+                .arguments("key value")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
-                .key()
+                .key(KeyUse.ADDS)
                 .runs(StringCommands::append));
-        table.add(string("getrange", 4, "2.4.0", "A part of a value.")
+        table.add(Group.STRING
+                .command("getrange", 4, "2.4.0", "A part of a value.")
+                .arguments("key start:integer end:integer")
+                .complexity("O(N)")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(StringCommands::getRange));
-        table.add(string("substr", 4, "1.0.0", "A part of a value; the old name of GETRANGE.")
+        table.add(Group.STRING
+                .command("substr", 4, "1.0.0", "A part of a value; the old name of GETRANGE.")
+                .arguments("key start:integer end:integer")
+                .complexity("O(N)")
+                .deprecated("2.0.0", "GETRANGE")
                 .flags(READONLY)
-                .key()
+                .key(KeyUse.READS)
                 .runs(StringCommands::getRange));
-        table.add(string("setrange", 4, "2.2.0", "Overwrites a part of a value.")
+        table.add(Group.STRING
+                .command("setrange", 4, "2.2.0", "Overwrites a part of a value.")
+                .arguments("key offset:integer value")
+                .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
-                .key()
+                .key(KeyUse.UPDATES)
                 .runs(StringCommands::setRange));
-        table.add(string("mget", -2, "1.0.0", "The values of several keys.")
+        table.add(Group.STRING
+                .command("mget", -2, "1.0.0", "The values of several keys.")
+                .arguments("key...")
+                .complexity("O(N)")
+                .hints("request_policy:multi_shard")
                 .flags(READONLY, FAST)
-                .keys(1, -1, 1)
+                .keys(1, -1, KeyUse.READS)
                 .runs(StringCommands::mGet));
-        table.add(string("mset", -3, "1.0.1", "Gives several keys their values.")
+        table.add(Group.STRING
+                .command("mset", -3, "1.0.1", "Gives several keys their values.")
+                .arguments("key_value(key value)...")
+                .complexity("O(N)")
+                .hints("request_policy:multi_shard", "response_policy:all_succeeded")
                 .flags(WRITE, DENYOOM)
-                .keys(1, -1, 2)
+                .keys(new KeySpec.Range(1, -1, 2, KeyUse.OVERWRITES))
                 .runs(StringCommands::mSet));
-        table.add(string("msetnx", -3, "1.0.1", "Gives several keys their values if none of them has one.")
+        table.add(Group.STRING
+                .command("msetnx", -3, "1.0.1", "Gives several keys their values if none of them has one.")
+                .arguments("key_value(key value)...")
+                .complexity("O(N)")
+                .hints("request_policy:multi_shard", "response_policy:agg_min")
                 .flags(WRITE, DENYOOM)
-                .keys(1, -1, 2)
+                .keys(new KeySpec.Range(1, -1, 2, KeyUse.CREATES))
                 .runs(StringCommands::mSetNx));
         NumberCommands.register(table);
         LcsCommand.register(table);
-    }
-
-    static CommandSpec.Builder string(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("string", since, summary);
     }
 
     /// The value goes from the data straight into the reply.

@@ -11,14 +11,14 @@ import static io.redisreplicaset.datanode.command.CommandFlag.SKIP_SLOWLOG;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import static io.redisreplicaset.datanode.command.CommandFlag.TRANSACTION;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
-import static io.redisreplicaset.datanode.command.CommandSpec.named;
 
 import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Group;
 import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.command.KeyUse;
 import io.redisreplicaset.datanode.command.RequestRoom;
 import io.redisreplicaset.datanode.command.Transaction;
 import io.redisreplicaset.datanode.command.WatchTable;
@@ -28,29 +28,35 @@ public final class TransactionCommands {
     private TransactionCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(transaction("multi", 1, "1.2.0", "Begins a transaction.")
-                .flags(TRANSACTION, FRAMES_HISTORY, NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+        table.add(Group.TRANSACTIONS
+                .command("multi", 1, "1.2.0", "Begins a transaction.")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
                 .runs(TransactionCommands::multi));
-        table.add(transaction("exec", 1, "1.2.0", "Runs the queued commands.")
-                .flags(TRANSACTION, EXECUTES, FRAMES_HISTORY, NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG)
+        table.add(Group.TRANSACTIONS
+                .command("exec", 1, "1.2.0", "Runs the queued commands.")
+                .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, FRAMES_HISTORY)
                 .runs(TransactionCommands::exec));
-        table.add(transaction("discard", 1, "2.0.0", "Forgets the queued commands.")
-                .flags(TRANSACTION, FRAMES_HISTORY, NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
+        table.add(Group.TRANSACTIONS
+                .command("discard", 1, "2.0.0", "Forgets the queued commands.")
+                .complexity("O(N)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
                 .runs(TransactionCommands::discard));
-        table.add(transaction("watch", -2, "2.2.0", "Lets the next transaction fail if a key changes.")
-                .flags(TRANSACTION, NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
-                .keys(1, -1, 1)
+        table.add(Group.TRANSACTIONS
+                .command("watch", -2, "2.2.0", "Lets the next transaction fail if a key changes.")
+                .arguments("key...")
+                .complexity("O(1)")
+                .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION)
+                .keys(1, -1, KeyUse.INSPECTS)
                 .runs(TransactionCommands::watch));
-        table.add(transaction("unwatch", 1, "2.2.0", "Forgets the watched keys.")
+        table.add(Group.TRANSACTIONS
+                .command("unwatch", 1, "2.2.0", "Forgets the watched keys.")
+                .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                 .runs(in -> {
                     in.node().watches().unwatchAll(in.client());
                     in.reply().ok();
                 }));
-    }
-
-    private static CommandSpec.Builder transaction(String name, int arity, String since, String summary) {
-        return named(name, arity).docs("transactions", since, summary);
     }
 
     private static void multi(Invocation in) {

@@ -2,10 +2,8 @@ package io.redisreplicaset.datanode.command.acl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.acl.KnownCommands;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.AccessControl;
-import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import java.nio.charset.StandardCharsets;
@@ -45,16 +43,6 @@ final class AclCommandsTest {
     private void makeAnn(String rules) {
         assertThat(admin.send("ACL SETUSER ann on nopass " + rules)).isEqualTo("+OK");
         assertThat(ann.send("AUTH ann x")).isEqualTo("+OK");
-    }
-
-    @Test
-    void every_command_of_the_node_is_known_to_rules() {
-        for (CommandSpec spec : EngineUnderTest.everyCommand().all()) {
-            assertThat(KnownCommands.named(spec.name())).as(spec.name()).isNotNull();
-            for (CommandSpec sub : spec.subcommands().values()) {
-                assertThat(KnownCommands.named(sub.name())).as(sub.name()).isNotNull();
-            }
-        }
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.command.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.command.Argument;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
-import io.redisreplicaset.datanode.command.admin.CommandManual.Line;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -84,34 +84,22 @@ final class ReportedKeysTest {
     }
 
     private String[] request(CommandSpec spec) {
-        List<Line> grammar = CommandManual.of(spec.name()).arguments();
+        List<Argument> grammar = spec.manual().arguments();
         List<String> names = new ArrayList<>(List.of("a", "b", "0"));
-        grammar.stream().map(ReportedKeysTest::token).filter(t -> !t.isEmpty()).forEach(names::add);
+        tokens(grammar).filter(t -> !t.isEmpty()).forEach(names::add);
         List<String> words = new ArrayList<>(List.of(spec.name().split("\\|", -1)));
-        sequence(parts(grammar), names, words);
+        sequence(grammar, names, words);
         return words.toArray(String[]::new);
     }
 
-    private static String token(Line line) {
-        return line.field(4);
+    private static Stream<String> tokens(List<Argument> arguments) {
+        return arguments.stream().flatMap(each -> Stream.concat(Stream.of(each.token()), tokens(each.parts())));
     }
 
-    /// The arguments at the depth of the first line, each with the lines of its own parts.
-    private static List<List<Line>> parts(List<Line> lines) {
-        List<List<Line>> parts = new ArrayList<>();
-        for (Line line : lines) {
-            if (line.depth() == lines.getFirst().depth()) {
-                parts.add(new ArrayList<>());
-            }
-            parts.getLast().add(line);
-        }
-        return parts;
-    }
-
-    private void sequence(List<List<Line>> arguments, List<String> names, List<String> words) {
-        List<List<Line>> drawn = new ArrayList<>();
-        for (List<Line> argument : arguments) {
-            String flags = argument.getFirst().field(7);
+    private void sequence(List<Argument> arguments, List<String> names, List<String> words) {
+        List<Argument> drawn = new ArrayList<>();
+        for (Argument argument : arguments) {
+            List<String> flags = argument.flags();
             int times = flags.contains("optional")
                     ? Math.max(0, random.nextInt(5) - 2)
                     : flags.contains("multiple") ? 1 + random.nextInt(2) : 1;
@@ -125,16 +113,16 @@ final class ReportedKeysTest {
         drawn.forEach(argument -> argument(argument, names, words));
     }
 
-    private static boolean isOption(List<Line> argument) {
-        return !token(argument.getFirst()).isEmpty();
+    private static boolean isOption(Argument argument) {
+        return !argument.token().isEmpty();
     }
 
-    private void argument(List<Line> lines, List<String> names, List<String> words) {
-        if (isOption(lines)) {
-            words.add(token(lines.getFirst()));
+    private void argument(Argument argument, List<String> names, List<String> words) {
+        if (isOption(argument)) {
+            words.add(argument.token());
         }
-        List<List<Line>> parts = parts(lines.subList(1, lines.size()));
-        switch (lines.getFirst().field(2)) {
+        List<Argument> parts = argument.parts();
+        switch (argument.type()) {
             case "pure-token" -> {}
             case "block" -> sequence(parts, names, words);
             case "oneof" -> argument(parts.get(random.nextInt(parts.size())), names, words);

@@ -1,0 +1,48 @@
+package io.redisreplicaset.datanode.command;
+
+import io.redisreplicaset.datanode.acl.Category;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The chapters of the documentation. Most of them are a category of ACL rules, too.
+public enum Group {
+    GENERIC(Category.KEYSPACE),
+    STRING(Category.STRING),
+    LIST(Category.LIST),
+    SET(Category.SET),
+    SORTED_SET(Category.SORTEDSET),
+    HASH(Category.HASH),
+    BITMAP(Category.BITMAP),
+    HYPERLOGLOG(Category.HYPERLOGLOG),
+    GEO(Category.GEO),
+    STREAM(Category.STREAM),
+    CONNECTION(Category.CONNECTION),
+    TRANSACTIONS(Category.TRANSACTION),
+    SCRIPTING(Category.SCRIPTING),
+    /// Its category comes with [CommandFlag#PUBSUB], which PUBSUB HELP does not have.
+    PUBSUB(null),
+    SERVER(null),
+    CLUSTER(null),
+    SENTINEL(null);
+
+    private final @Nullable Category category;
+
+    Group(@Nullable Category category) {
+        this.category = category;
+    }
+
+    /// Begins a command of this group; see [CommandBuilder#named].
+    public CommandBuilder command(String name, int arity, String since, String summary) {
+        return new CommandBuilder(this, name, arity, since, summary);
+    }
+
+    /// As COMMAND DOCS has it.
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    Set<Category> categories() {
+        return category == null ? Set.of() : Set.of(category);
+    }
+}
