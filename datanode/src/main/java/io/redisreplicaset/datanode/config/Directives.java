@@ -249,6 +249,9 @@ public final class Directives {
     public static final Directive<Long> LATENCY_THRESHOLD_MILLIS =
             whole("latency-monitor-threshold", 0, 0, Long.MAX_VALUE, Change.LIVE);
 
+    /// After how long a turn the log is told where the owner is; 0 for never.
+    public static final Directive<Long> WATCHDOG_MILLIS = whole("watchdog-period", 0, 0, INT_MAX, Change.LIVE);
+
     /// Keys of which it is remembered which clients keep a copy; 0 for no limit.
     public static final Directive<Long> TRACKED_KEYS =
             whole("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE, Change.LIVE);
@@ -302,7 +305,11 @@ public final class Directives {
 
     /// For tests, and for those who look for a fault: CONFIG GET shows them to whoever names them.
     private static final Set<String> HIDDEN = Set.of(
-            "key-load-delay", "loading-process-events-interval-bytes", "rdb-key-save-delay", "use-exit-on-panic");
+            "key-load-delay",
+            "loading-process-events-interval-bytes",
+            "rdb-key-save-delay",
+            "use-exit-on-panic",
+            "watchdog-period");
 
     private Directives() {}
 

@@ -68,6 +68,7 @@ final class DataNode {
     private final Listeners listeners;
     private final ProcessFiles files;
     private final Admin admin;
+    private final Watchdog watchdog;
     private final Optional<SentinelService> sentinel;
 
     /// Takes the data folder, and binds the ports: clients that connect are answered as soon as [#run] is called.
@@ -95,6 +96,8 @@ final class DataNode {
         core = new EngineCore(settings, clock, log, new SecureRandom(), memory, allocator);
         ConfigChanges config = new ConfigChanges(core, line.file().map(ConfigOnDisk::new));
         config.onChange(Directives.LOG_LEVEL, () -> log.level(settings.get(Directives.LOG_LEVEL)));
+        watchdog = new Watchdog(clock, loop::lastTurnNanos, log);
+        config.onChange(Directives.WATCHDOG_MILLIS, this::watch);
         TlsService tls = new TlsService(core, loop);
         UsersAtStart.apply(core, line.users(), files.folder());
         membership = Membership.configured(core, loop, files.folder());
@@ -173,6 +176,10 @@ final class DataNode {
         files.writePid(log);
     }
 
+    private void watch() {
+        watchdog.period(settings.whole(Directives.WATCHDOG_MILLIS));
+    }
+
     /// Whoever waits for this line, as Redis's own tests do, can connect after it.
     private void banner() {
         log.raw("rrs-node " + Release.ours() + " (speaks as Redis " + Release.REDIS_COMPATIBLE + ") Port: "
@@ -239,7 +246,9 @@ final class DataNode {
         } else {
             systemd.ready(settings, log);
         }
+        watch();
         loop.run(engine);
+        watchdog.period(0);
         systemd.stopping(log);
         listeners.flush();
         listeners.close();

@@ -29,6 +29,7 @@
 /// |---|---|
 /// | `Signals`, `StdinWatch`, `Exit` | SIGTERM and SIGINT; ends the node with its supervisor; the way out |
 /// | `AbortReport` | SIGABRT: where the threads were |
+/// | `Watchdog`, `Stalls` | `watchdog-period`: where the owner is in a long turn; which turns those are |
 /// | `SystemClock`, `SystemMemory` | the machine's clocks; what memory there is for this process |
 /// | `Daemon`, `Systemd` | `daemonize`; `supervised` |
 /// | `OomScore` | `oom-score-adj` |

@@ -41,6 +41,18 @@ public final class Listeners {
     /// @param port what it is for
     private record Place(String address, int number, Directive<Long> port) {}
 
+    /// A port that can't be had.
+    private static final class PortRefused extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final int number;
+
+        PortRefused(int number, String message, @Nullable IOException cause) {
+            super(message, cause);
+            this.number = number;
+        }
+    }
+
     private final Engine engine;
     private final OwnerLoop owner;
     private final Optional<MasterPort> masterPort;
@@ -63,7 +75,14 @@ public final class Listeners {
     ///
     /// @throws IOException one that may not fail can't be bound; the message names it
     public void open(Settings settings) throws IOException {
-        followAddresses(settings);
+        try {
+            followAddresses(settings);
+        } catch (PortRefused refused) {
+            // Redis's words: who starts servers, as its own tests do, waits for them to try another port.
+            engine.log(String.valueOf(refused.getMessage()));
+            engine.log("Failed listening on port " + refused.number + " (TCP), aborting.");
+            throw refused;
+        }
         String path = settings.get(Directives.UNIX_SOCKET);
         if (!path.isEmpty()) {
             bindUnix(Path.of(path), (int) settings.whole(Directives.UNIX_SOCKET_PERMISSIONS));
@@ -124,7 +143,7 @@ public final class Listeners {
             hasOne |= channels.containsKey(place) || bind(place, bootstrap.get());
         }
         if (!hasOne) {
-            throw new IOException("Failed listening on port " + number + " (tcp), aborting.");
+            throw new PortRefused(number, "None of the addresses of bind can be had with port " + number, null);
         }
     }
 
@@ -143,7 +162,8 @@ public final class Listeners {
             if (isOptional) {
                 return false;
             }
-            throw new IOException(
+            throw new PortRefused(
+                    place.number,
                     "Could not create server TCP listening socket " + address + ":" + place.number + ": bind: "
                             + PlainReason.of(failed),
                     failed);
