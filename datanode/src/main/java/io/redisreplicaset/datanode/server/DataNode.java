@@ -6,24 +6,7 @@ import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.command.SilentConnection;
-import io.redisreplicaset.datanode.command.acl.AclCommands;
-import io.redisreplicaset.datanode.command.admin.AdminCommands;
-import io.redisreplicaset.datanode.command.bits.BitCommands;
-import io.redisreplicaset.datanode.command.connection.ConnectionCommands;
-import io.redisreplicaset.datanode.command.geo.GeoCommands;
-import io.redisreplicaset.datanode.command.hashes.HashCommands;
-import io.redisreplicaset.datanode.command.hyperloglog.HyperLogLogCommands;
-import io.redisreplicaset.datanode.command.keys.KeyCommands;
-import io.redisreplicaset.datanode.command.lists.ListCommands;
-import io.redisreplicaset.datanode.command.pubsub.PubSubCommands;
-import io.redisreplicaset.datanode.command.replication.ReplicationCommands;
-import io.redisreplicaset.datanode.command.scripts.FunctionCommands;
-import io.redisreplicaset.datanode.command.scripts.ScriptCommands;
-import io.redisreplicaset.datanode.command.sets.SetCommands;
-import io.redisreplicaset.datanode.command.sortedsets.SortedSetCommands;
-import io.redisreplicaset.datanode.command.streams.StreamCommands;
-import io.redisreplicaset.datanode.command.strings.StringCommands;
-import io.redisreplicaset.datanode.command.transactions.TransactionCommands;
+import io.redisreplicaset.datanode.command.all.AllCommands;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -85,6 +68,7 @@ final class DataNode {
     private final Listeners listeners;
     private final ProcessFiles files;
     private final Admin admin;
+    private final Watchdog watchdog;
     private final Optional<SentinelService> sentinel;
 
     /// Takes the data folder, and binds the ports: clients that connect are answered as soon as [#run] is called.
@@ -112,6 +96,8 @@ final class DataNode {
         core = new EngineCore(settings, clock, log, new SecureRandom(), memory, allocator);
         ConfigChanges config = new ConfigChanges(core, line.file().map(ConfigOnDisk::new));
         config.onChange(Directives.LOG_LEVEL, () -> log.level(settings.get(Directives.LOG_LEVEL)));
+        watchdog = new Watchdog(clock, loop::lastTurnNanos, log);
+        config.onChange(Directives.WATCHDOG_MILLIS, this::watch);
         TlsService tls = new TlsService(core, loop);
         UsersAtStart.apply(core, line.users(), files.folder());
         membership = Membership.configured(core, loop, files.folder());
@@ -162,7 +148,7 @@ final class DataNode {
         parts.add(new HeapGarbage(Runtime.getRuntime()));
         engine = new Engine(
                 core,
-                rename(sentinel.map(SentinelService::commands).orElseGet(DataNode::commands), line.renamedCommands()),
+                rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),
                 new Engine.Parts(
                         replication,
                         snapshots,
@@ -191,6 +177,10 @@ final class DataNode {
         files.writePid(log);
     }
 
+    private void watch() {
+        watchdog.period(settings.whole(Directives.WATCHDOG_MILLIS));
+    }
+
     /// Whoever waits for this line, as Redis's own tests do, can connect after it.
     private void banner() {
         log.raw("rrs-node " + Release.ours() + " (speaks as Redis " + Release.REDIS_COMPATIBLE + ") Port: "
@@ -211,30 +201,6 @@ final class DataNode {
             }
             table.rename(from, to);
         }
-        return table;
-    }
-
-    /// Every command that a node has.
-    static CommandTable commands() {
-        CommandTable table = new CommandTable();
-        AclCommands.register(table);
-        AdminCommands.register(table);
-        BitCommands.register(table);
-        ConnectionCommands.register(table);
-        FunctionCommands.register(table);
-        GeoCommands.register(table);
-        HashCommands.register(table);
-        HyperLogLogCommands.register(table);
-        KeyCommands.register(table);
-        ListCommands.register(table);
-        PubSubCommands.register(table);
-        ReplicationCommands.register(table);
-        ScriptCommands.register(table);
-        SetCommands.register(table);
-        SortedSetCommands.register(table);
-        StreamCommands.register(table);
-        StringCommands.register(table);
-        TransactionCommands.register(table);
         return table;
     }
 
@@ -281,7 +247,9 @@ final class DataNode {
         } else {
             systemd.ready(settings, log);
         }
+        watch();
         loop.run(engine);
+        watchdog.period(0);
         systemd.stopping(log);
         listeners.flush();
         listeners.close();
