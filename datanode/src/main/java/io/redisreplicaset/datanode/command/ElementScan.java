@@ -1,8 +1,7 @@
 package io.redisreplicaset.datanode.command;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,9 @@ public final class ElementScan {
 
     private static final int CURSOR_AT = 2;
 
+    /// Behind so many bytes of reply no further step is taken, whatever COUNT says: the cursor leads to the rest.
+    private static final int ENOUGH_BYTES = 4 * 1024 * 1024;
+
     private ElementScan() {}
 
     /// Of several mistakes the client hears the same one as from Redis: the cursor, the key's type, an option.
@@ -39,25 +41,29 @@ public final class ElementScan {
         }
     }
 
+    /// The elements go into the reply as they are met: the heap is far smaller than a value may be.
     private static <V> void reply(Invocation in, ScanOptions options, V value, Steps<V> steps) {
-        List<byte[]> shown = new ArrayList<>();
+        RespWriter reply = in.reply();
+        reply.array(2);
+        int mark = reply.length();
         long[] met = {0};
+        int[] shown = {0};
         long cursor = options.cursor();
         long stepsLeft = options.count() * ScanOptions.STEPS_FOR_EACH;
         do {
             cursor = steps.step(value, cursor, (element, shownAfter) -> {
                 met[0]++;
                 if (options.matches(element)) {
-                    shown.add(element);
-                    shown.addAll(List.of(shownAfter));
+                    reply.bulk(element);
+                    for (byte[] more : shownAfter) {
+                        reply.bulk(more);
+                    }
+                    shown[0] += 1 + shownAfter.length;
                 }
             });
-        } while (cursor != 0 && --stepsLeft > 0 && met[0] < options.count());
-        in.reply().array(2);
-        in.reply().bulk(Long.toUnsignedString(cursor));
-        in.reply().array(shown.size());
-        Consumer<byte[]> writer = in.reply()::bulk;
-        shown.forEach(writer);
+        } while (cursor != 0 && --stepsLeft > 0 && met[0] < options.count() && reply.length() - mark < ENOUGH_BYTES);
+        reply.arrayBehind(mark, shown[0]);
+        reply.bulkBehind(mark, Ascii.bytes(Long.toUnsignedString(cursor)));
     }
 
     /// Nothing is there to be walked over.
