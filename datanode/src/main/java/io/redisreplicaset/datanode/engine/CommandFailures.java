@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What follows when a command is refused or fails: for its reply, the counters, its transaction and the history.
 final class CommandFailures {
+    static final String TOO_LARGE = "ERR the reply is too large to be sent";
+
     private final Node node;
 
     /// The first that failed since [#takeUnapplied].

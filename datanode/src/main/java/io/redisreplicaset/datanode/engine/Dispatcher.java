@@ -36,13 +36,14 @@ final class Dispatcher {
     private final Monitors monitors;
     private final Clock clock;
     private final Client nobody;
+    private final int mostReplyBytes;
 
     /// The request itself; a command that EXEC runs; a command that a script runs.
     private Invocation invocation;
 
     private Invocation nested;
     private Invocation scripted;
-    private MutedReplies muted = new MutedReplies();
+    private MutedReplies muted;
 
     /// No connection is being read: only then a script can let others be served if it takes long.
     private boolean isBetweenTurns;
@@ -87,6 +88,8 @@ final class Dispatcher {
         this.monitors = monitors;
         this.clock = core.clock();
         this.nobody = nobody;
+        this.mostReplyBytes = core.memoryUse().shares().replyBytes();
+        this.muted = new MutedReplies(mostReplyBytes);
         this.invocation = newInvocation();
         this.nested = newInvocation();
         this.scripted = newInvocation();
@@ -288,7 +291,7 @@ final class Dispatcher {
         boolean wroteHistory = isDeposed || node.replication().writesHistory();
         invocation = newInvocation();
         nested = newInvocation();
-        muted = new MutedReplies();
+        muted = new MutedReplies(mostReplyBytes);
         isMeanwhile = true;
         isBetweenTurns = false;
         try {
@@ -354,7 +357,7 @@ final class Dispatcher {
         } catch (MemoryRefusedException refused) {
             failures.fail(in, replyMark, ErrorReply.memoryRefused().text());
         } catch (RespOverflowException tooLarge) {
-            failures.fail(in, replyMark, "ERR the reply is too large to be sent");
+            failures.fail(in, replyMark, CommandFailures.TOO_LARGE);
             if (tooLarge.wantedBytes() > mostOutputBytes) {
                 failures.cutOff(client);
             }

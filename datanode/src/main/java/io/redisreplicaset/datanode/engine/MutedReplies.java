@@ -1,13 +1,19 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.function.Consumer;
 
 /// CLIENT REPLY OFF and SKIP: what a command answers goes nowhere. What is pushed to the client meanwhile, the
 /// confirmations of its subscriptions among it, takes another way and arrives.
 final class MutedReplies {
-    private final RespWriter muted = new RespWriter(512);
+    private final RespWriter muted;
+
+    /// @param mostBytes of one reply: it takes the same heap, whether it is sent or not
+    MutedReplies(int mostBytes) {
+        this.muted = new RespWriter(512, mostBytes);
+    }
 
     /// Whether what is written there goes nowhere.
     boolean swallow(RespWriter reply) {
@@ -34,10 +40,19 @@ final class MutedReplies {
     void settleReplyMode(Client client, RespWriter reply, boolean wasMuted) {
         switch (client.replyMode()) {
             // CLIENT REPLY ON is the first that is answered again.
-            case ON -> reply.raw(muted.buffer(), 0, wasMuted ? muted.length() : 0);
+            case ON -> passOn(wasMuted ? muted.length() : 0, reply);
             case OFF -> {}
             case SKIP_NEXT -> client.replyMode(Client.ReplyMode.SKIPPING);
             case SKIPPING -> client.replyMode(Client.ReplyMode.ON);
+        }
+    }
+
+    /// That can be the reply of a whole transaction, and may have no room behind those that wait to be sent.
+    private void passOn(int bytes, RespWriter reply) {
+        try {
+            reply.raw(muted.buffer(), 0, bytes);
+        } catch (RespOverflowException _) {
+            reply.failBehind(reply.length(), CommandFailures.TOO_LARGE);
         }
     }
 }

@@ -116,6 +116,25 @@ final class LargeReplyTest {
     }
 
     @Test
+    void a_reply_that_nobody_is_sent_has_the_same_bound() {
+        client.send(LARGE_STRING);
+        client.send("CLIENT REPLY OFF");
+
+        client.send("MGET k k");
+
+        assertThat(node.engine.info(List.of("errorstats"))).contains("errorstat_ERR:count=1");
+    }
+
+    @Test
+    void a_transaction_that_turns_replies_on_may_have_no_room_for_its_own() {
+        client.send("SET", "k", "x".repeat(MOST_BYTES / 3 * 2));
+
+        String replies = client.sendTogether("GET k", "CLIENT REPLY OFF", "MULTI", "GET k", "CLIENT REPLY ON", "EXEC");
+
+        assertThat(replies).endsWith(TOO_LARGE);
+    }
+
+    @Test
     void a_transaction_goes_on_behind_a_reply_that_leaves_no_room() {
         for (int length = MOST_BYTES - 40; length < MOST_BYTES; length++) {
             client.send("SET", "large", "x".repeat(length));
