@@ -42,7 +42,7 @@ public sealed interface Parking {
 
         @Override
         public void letGo() {
-            room.letGo(request);
+            room.letGo(request, keys);
         }
     }
 

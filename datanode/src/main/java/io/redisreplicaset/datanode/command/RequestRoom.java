@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.resp.Request;
+import java.util.List;
 
 /// The heap that requests take which have not arrived whole, or wait in a transaction or for the end of a pause,
 /// and the names that clients watch or listen to: those of all clients together. Without a bound a few clients that
@@ -55,6 +56,16 @@ public final class RequestRoom {
         takenBytes -= sizeOf(kept);
     }
 
+    /// The same for one that waits for these keys, each of which has its row of those who wait.
+    Request keep(Request request, List<KeyBytes> keys) {
+        take(sizeOf(request) + sizeOf(keys));
+        return request.detach();
+    }
+
+    void letGo(Request kept, List<KeyBytes> keys) {
+        takenBytes -= sizeOf(kept) + sizeOf(keys);
+    }
+
     /// A client watches this key, or listens to this channel.
     ///
     /// @throws ErrorReply too much is kept already
@@ -86,6 +97,14 @@ public final class RequestRoom {
 
     private static long sizeOf(KeyBytes name) {
         return REQUEST_BYTES + (long) name.bytes().length;
+    }
+
+    private static long sizeOf(List<KeyBytes> keys) {
+        long bytes = 0;
+        for (KeyBytes key : keys) {
+            bytes += sizeOf(key);
+        }
+        return bytes;
     }
 
     private static long sizeOf(Request request) {

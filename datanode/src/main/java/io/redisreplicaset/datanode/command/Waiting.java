@@ -73,6 +73,7 @@ final class Waiting {
         }
         RequestRoom room = in.node().clients().requestRoom();
         long deadline = timeoutNanos == 0 ? Long.MAX_VALUE : in.nowNanos() + timeoutNanos;
-        client.park(new Parking.ForKeys(room.keep(again), room, in.database().index(), keys, deadline, needsKeys));
+        Request kept = room.keep(again, keys);
+        client.park(new Parking.ForKeys(kept, room, in.database().index(), keys, deadline, needsKeys));
     }
 }

@@ -271,4 +271,17 @@ final class BlockedClientsTest {
         assertThat(first.received()).isEqualTo("[\"q\", \"1\"]");
         assertThat(first.send("PING")).isEqualTo("+PONG");
     }
+
+    @Test
+    void each_key_that_a_client_waits_for_counts_until_the_wait_is_over() {
+        var room = node.core.clients().requestRoom();
+        ClientUnderTest waiter = node.client();
+        long before = room.takenBytes();
+
+        waiter.send("BLPOP" + " k".repeat(1000) + " 0");
+        assertThat(room.takenBytes() - before).isGreaterThan(200_000);
+        node.client().send("RPUSH k a");
+
+        assertThat(room.takenBytes()).isEqualTo(before);
+    }
 }
