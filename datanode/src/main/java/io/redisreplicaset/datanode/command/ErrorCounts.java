@@ -9,11 +9,15 @@ public final class ErrorCounts {
     /// Words that clients can bring into being are no kinds that anybody watches: more are not told apart.
     private static final int MAX_KINDS = 128;
 
+    /// A script can begin an error with a word of megabytes. A longer word than this counts as `ERR`, as in Redis.
+    private static final int MAX_KIND_LENGTH = 30;
+
     private final Map<String, Long> counts = new TreeMap<>();
 
     void answered(String error) {
         int space = error.indexOf(' ');
-        String kind = space < 0 ? error : error.substring(0, space);
+        int length = space < 0 ? error.length() : space;
+        String kind = length > MAX_KIND_LENGTH ? "ERR" : error.substring(0, length);
         if (counts.size() < MAX_KINDS || counts.containsKey(kind)) {
             counts.merge(kind, 1L, Long::sum);
         }

@@ -321,6 +321,11 @@ final class ScriptsTest {
     }
 
     @Test
+    void a_long_first_word_of_an_error_is_not_kept_as_its_kind() {
+        assertThat(counts("return {err = string.rep('X', 31) .. ' is this'}")).endsWith(" errorstat_ERR:count=1");
+    }
+
+    @Test
     void scripts_may_look_inside_the_server_only_where_that_is_wanted() {
         client.send("CONFIG SET busy-reply-threshold 0");
         assertThat(eval("return redis.call('DEBUG','PROTOCOL','integer')"))
