@@ -233,6 +233,15 @@ public final class SortedSetValue extends Compound {
         return position;
     }
 
+    /// Whether all members have the same score.
+    public boolean hasOneScore() {
+        double[] ends = new double[2];
+        long size = size();
+        forEach(0, Math.min(1, size), (_, score) -> ends[0] = score);
+        forEachBackwards(size, Math.max(0, size - 1), (_, score) -> ends[1] = score);
+        return ends[0] == ends[1];
+    }
+
     /// The position of a member, -1 where there is none.
     public long rank(byte[] member, int offset, int length) {
         if (!isPacked()) {

@@ -11,7 +11,10 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
+import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.SortedSetValue;
+import java.util.Arrays;
 
 /// Members from one place to another: ZRANGE with all its options and its older relatives, counting and removing.
 final class SortedSetRanges {
@@ -71,7 +74,11 @@ final class SortedSetRanges {
         SortedSetValue set = in.sortedSet(in.read(2));
         SortedSetValue result = SortedSetValue.create(in.node().keyspace().values());
         if (set != null) {
-            query.positions(set).forEach(set, result::put);
+            RangeQuery.Positions positions = query.positions(set);
+            positions.forEach(set, result::put);
+            if (dependsOnLayout(query, set)) {
+                propagateByRank(in, positions, Ascii.bytes("ZRANGESTORE"), in.bytes(1), in.bytes(2));
+            }
         }
         long size = result.size();
         in.store(1, result, KeyspaceEvents.SORTED_SET, "zrangestore");
@@ -106,6 +113,9 @@ final class SortedSetRanges {
         }
         RangeQuery.Positions positions = query.positions(set);
         if (positions.size() > 0) {
+            if (dependsOnLayout(query, set)) {
+                propagateByRank(in, positions, Ascii.bytes("ZREMRANGEBYRANK"), in.bytes(1));
+            }
             set.remove(positions.from(), positions.to());
             in.event(KeyspaceEvents.SORTED_SET, in.spec().name(), 1);
             in.removeIfEmpty(1, key, set);
@@ -113,6 +123,21 @@ final class SortedSetRanges {
             in.changed(positions.size());
         }
         in.reply().integer(positions.size());
+    }
+
+    /// Members are in the order of their bytes only where all scores are the same. Elsewhere a search for one ends
+    /// where the row or the tree leads it, and a replica, or the next start, has another row or tree.
+    private static boolean dependsOnLayout(RangeQuery query, SortedSetValue set) {
+        return query.kind() == RangeQuery.Kind.MEMBERS && !set.hasOneScore();
+    }
+
+    /// @param head the words before the two ranks
+    private static void propagateByRank(Invocation in, RangeQuery.Positions positions, byte[]... head) {
+        boolean isEmpty = positions.size() == 0;
+        byte[][] words = Arrays.copyOf(head, head.length + 2);
+        words[head.length] = DecimalText.bytes(isEmpty ? 1 : positions.from());
+        words[head.length + 1] = DecimalText.bytes(isEmpty ? 0 : positions.to() - 1);
+        in.propagateInstead(words);
     }
 
     static ErrorReply notScores() {
