@@ -24,6 +24,12 @@ final class ScriptHeap {
     private long collectedNanos;
     private long freeOnceCollected;
 
+    /// The running script was given room.
+    private boolean hasGranted;
+
+    /// It was refused more after that: it may be the one that has filled the heap.
+    private boolean isFilledByScript;
+
     ScriptHeap(Runtime runtime, Clock clock) {
         this(
                 runtime.maxMemory(),
@@ -55,7 +61,17 @@ final class ScriptHeap {
             collectedNanos = nanos.getAsLong();
             freeOnceCollected = present;
         }
+        boolean isEnough = has(present, wanted);
+        isFilledByScript |= hasGranted && !isEnough;
+        hasGranted |= isEnough;
         return granted(present);
+    }
+
+    /// What the script held is garbage now: a collection that it kept from helping does not count against the next one.
+    void scriptIsOver() {
+        hasCollected &= !isFilledByScript;
+        hasGranted = false;
+        isFilledByScript = false;
     }
 
     /// Shortly after a collection another one helps only where what was free then would do, and what is free now

@@ -115,6 +115,7 @@ final class Scripts implements ScriptControl, InfoSource {
             in.reply().error(failure.text());
         } finally {
             running = null;
+            heap.scriptIsOver();
             if (isBusy) {
                 isBusy = false;
                 in.client().connection().readMore(true, StopReason.LONG_SCRIPT);

@@ -80,6 +80,31 @@ final class SmallPodIT {
     }
 
     @Test
+    void millions_of_equal_elements_are_searched_and_removed_without_a_list_of_them() throws IOException {
+        String[] push = ("RPUSH list" + " 1".repeat(100_000)).split(" ", -1);
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            for (int i = 0; i < 40; i++) {
+                client.say(push);
+            }
+
+            assertThat(client.say("LPOS", "list", "1", "COUNT", "0")).startsWith("-ERR the reply is too large");
+            assertThat(client.say("LREM", "list", "0", "1")).isEqualTo("4000000");
+        }
+    }
+
+    @Test
+    void a_script_that_fills_the_heap_leaves_room_for_the_next_one() throws IOException {
+        String greedy = "local t for i = 1, 1e9 do t = {t} end";
+        try (NodeProcess node = node("node");
+                Wire client = new Wire(node.port())) {
+            assertThat(client.say("EVAL", greedy, "0")).contains("not enough memory");
+
+            assertThat(client.say("EVAL", "return #string.rep('x', 1000)", "0")).isEqualTo("1000");
+        }
+    }
+
+    @Test
     void strangers_leave_nothing_of_their_long_lines_on_the_heap() throws IOException {
         List<Wire> strangers = new ArrayList<>();
         try (NodeProcess node = node("node");
