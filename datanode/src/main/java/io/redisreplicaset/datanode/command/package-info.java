@@ -30,6 +30,7 @@
 /// |---|---|
 /// | [HeapBudget] | how much one command may gather on the heap |
 /// | [Draws], [ElementRemoval], [ElementScan] | elements drawn at random; HDEL, SREM and ZREM; HSCAN, SSCAN and ZSCAN |
+/// | [Subtrahends] | what SDIFF and ZDIFF take away |
 /// | [ExpireTime], [ScanOptions] | the times that commands take; what SCAN and its relatives are asked for |
 ///
 /// | clients | duty |

@@ -115,6 +115,16 @@ final class ManyEffectsTest {
     }
 
     @Test
+    void more_sets_than_the_heap_has_room_for_are_refused() {
+        given(1, _ -> "SADD s a");
+        String keys = " s".repeat(5000);
+
+        assertThat(client.send("SINTER" + keys)).startsWith("-OOM");
+        assertThat(client.send("ZUNION 5000" + keys)).startsWith("-OOM");
+        assertThat(client.send("ZINTERCARD 5000" + keys)).startsWith("-OOM");
+    }
+
+    @Test
     void reads_that_meet_too_many_expired_keys_hide_the_rest() {
         node.engine.control().activeExpiry(false);
         given(600, i -> "SET " + i + LONG + " 1 PX 1");

@@ -6,9 +6,12 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.Subtrahends;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import io.redisreplicaset.datanode.value.Compound;
 import io.redisreplicaset.datanode.value.ElementWalk;
 import io.redisreplicaset.datanode.value.SetValue;
 import java.util.ArrayList;
@@ -20,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /// What several sets have in common, have together, or what one has that others have not.
 final class SetAlgebra {
+    /// A union of so many sets looks each member up in those before it, and needs no memory. One of more would take
+    /// members times sets.
+    private static final int FEW_SETS = 4;
+
     private SetAlgebra() {}
 
     /// One of the three operations.
@@ -27,11 +34,11 @@ final class SetAlgebra {
     private interface Operation {
         /// @param sets in the order in which they were named, null for a key that is not there
         /// @param found hears of each member once, and says whether to go on
-        void run(List<@Nullable SetValue> sets, Predicate<byte[]> found);
+        void run(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found);
     }
 
     static void register(CommandTable table) {
-        register(table, "sinter", "Members that all of the sets have.", SetAlgebra::intersect);
+        register(table, "sinter", "Members that all of the sets have.", (_, sets, found) -> intersect(sets, found));
         register(table, "sunion", "Members that any of the sets has.", SetAlgebra::unite);
         register(table, "sdiff", "Members of the first set that no other has.", SetAlgebra::subtract);
         table.add(SetCommands.set("sintercard", -3, "7.0.0", "How many members all of the sets have.")
@@ -53,7 +60,9 @@ final class SetAlgebra {
 
     private static List<@Nullable SetValue> sets(Invocation in, int from, int to) {
         List<@Nullable SetValue> sets = new ArrayList<>();
+        HeapBudget budget = new HeapBudget(in);
         for (int i = from; i < to; i++) {
+            budget.take(in.bytes(i));
             sets.add(in.set(in.read(i)));
         }
         return sets;
@@ -63,7 +72,7 @@ final class SetAlgebra {
         List<@Nullable SetValue> sets = sets(in, 1, in.count());
         int mark = in.reply().length();
         int[] count = {0};
-        operation.run(sets, member -> {
+        operation.run(in, sets, member -> {
             in.reply().bulk(member);
             count[0]++;
             return true;
@@ -75,7 +84,7 @@ final class SetAlgebra {
         List<@Nullable SetValue> sets = sets(in, 2, in.count());
         SetValue result = SetValue.create(in.node().keyspace().values());
         try {
-            operation.run(sets, member -> {
+            operation.run(in, sets, member -> {
                 boolean _ = result.add(member);
                 return true;
             });
@@ -105,7 +114,26 @@ final class SetAlgebra {
         }
     }
 
-    private static void unite(List<@Nullable SetValue> sets, Predicate<byte[]> found) {
+    private static void unite(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found) {
+        if (sets.size() <= FEW_SETS) {
+            uniteFew(sets, found);
+            return;
+        }
+        SetValue seen = SetValue.create(in.node().keyspace().values());
+        try {
+            for (SetValue set : sets) {
+                if (set != null) {
+                    set.forEach(member -> {
+                        boolean _ = seen.add(member) && found.test(member);
+                    });
+                }
+            }
+        } finally {
+            seen.discard();
+        }
+    }
+
+    private static void uniteFew(List<@Nullable SetValue> sets, Predicate<byte[]> found) {
         for (int i = 0; i < sets.size(); i++) {
             SetValue set = sets.get(i);
             if (set != null) {
@@ -119,16 +147,15 @@ final class SetAlgebra {
         }
     }
 
-    private static void subtract(List<@Nullable SetValue> sets, Predicate<byte[]> found) {
+    private static void subtract(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found) {
         SetValue first = sets.getFirst();
-        if (first != null) {
-            List<@Nullable SetValue> others = sets.subList(1, sets.size());
-            first.forEach(member -> {
-                if (isInNone(others, member)) {
-                    boolean _ = found.test(member);
-                }
-            });
+        if (first == null) {
+            return;
         }
+        List<Compound> others = sets.stream().skip(1).filter(Objects::nonNull).map(Compound.class::cast).toList();
+        Subtrahends.use(in, first.size(), others, isInOthers -> first.forEach(member -> {
+            boolean _ = !isInOthers.test(member) && found.test(member);
+        }));
     }
 
     private static boolean isInNone(List<@Nullable SetValue> sets, byte[] member) {

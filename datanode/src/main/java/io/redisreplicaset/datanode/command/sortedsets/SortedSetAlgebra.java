@@ -6,9 +6,11 @@ import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.HeapBudget;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeySpec;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
+import io.redisreplicaset.datanode.command.Subtrahends;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -22,6 +24,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +62,13 @@ final class SortedSetAlgebra {
         }
 
         void forEach(SortedSetValue.Visitor visitor) {
+            forEachWhile(() -> true, visitor);
+        }
+
+        void forEachWhile(BooleanSupplier goesOn, SortedSetValue.Visitor visitor) {
             if (value != null) {
                 ElementWalk walk = value.elements();
-                while (walk.next()) {
+                while (goesOn.getAsBoolean() && walk.next()) {
                     double score = value instanceof SortedSetValue ? walk.score() : 1;
                     visitor.member(walk.element(), weighted(score));
                 }
@@ -123,7 +131,9 @@ final class SortedSetAlgebra {
     private static Options parse(Invocation in, int countAt, Operation operation, boolean isStored) {
         int keys = keys(in, countAt);
         List<@Nullable Compound> values = new ArrayList<>();
+        HeapBudget budget = new HeapBudget(in);
         for (int i = countAt + 1; i <= countAt + keys; i++) {
+            budget.take(in.bytes(i));
             values.add(source(in, i));
         }
         double[] weights = new double[keys];
@@ -175,8 +185,8 @@ final class SortedSetAlgebra {
         try {
             switch (operation) {
                 case UNION -> unite(options, result);
-                case INTER -> intersect(options, result::put);
-                case DIFF -> subtract(options, result);
+                case INTER -> intersect(options, Long.MAX_VALUE, result::put);
+                case DIFF -> subtract(in, options, result);
             }
         } catch (MemoryRefusedException refused) {
             result.discard();
@@ -194,11 +204,14 @@ final class SortedSetAlgebra {
         }
     }
 
-    private static void intersect(Options options, SortedSetValue.Visitor found) {
+    /// @param most members behind which it ends
+    /// @return how many it has found
+    private static long intersect(Options options, long most, SortedSetValue.Visitor found) {
         List<Source> sources = new ArrayList<>(options.sources);
         sources.sort(Comparator.comparingLong(Source::size));
         List<Source> others = sources.subList(1, sources.size());
-        sources.getFirst().forEach((member, first) -> {
+        long[] count = {0};
+        sources.getFirst().forEachWhile(() -> count[0] < most, (member, first) -> {
             double score = first;
             for (Source other : others) {
                 double its = other.score(member);
@@ -208,16 +221,19 @@ final class SortedSetAlgebra {
                 score = options.aggregate.applyAsDouble(score, its);
             }
             found.member(member, score);
+            count[0]++;
         });
+        return count[0];
     }
 
-    private static void subtract(Options options, SortedSetValue result) {
-        List<Source> others = options.sources.subList(1, options.sources.size());
-        options.sources.getFirst().forEach((member, score) -> {
-            if (others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
+    private static void subtract(Invocation in, Options options, SortedSetValue result) {
+        Source first = options.sources.getFirst();
+        List<Compound> others = options.sources.stream().skip(1).map(Source::value).filter(Objects::nonNull).toList();
+        Subtrahends.use(in, first.size(), others, isInOthers -> first.forEach((member, score) -> {
+            if (!isInOthers.test(member)) {
                 result.put(member, score);
             }
-        });
+        }));
     }
 
     private static void reply(Invocation in, Operation operation) {
@@ -250,11 +266,12 @@ final class SortedSetAlgebra {
             limit = in.whole(i + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
         }
         List<Source> sources = new ArrayList<>();
+        HeapBudget budget = new HeapBudget(in);
         for (int i = 2; i < 2 + keys; i++) {
+            budget.take(in.bytes(i));
             sources.add(new Source(source(in, i), 1));
         }
-        long[] count = {0};
-        intersect(new Options(SortedSetAlgebra::sum, false, sources), (_, _) -> count[0]++);
-        in.reply().integer(limit == 0 ? count[0] : Math.min(limit, count[0]));
+        Options options = new Options(SortedSetAlgebra::sum, false, sources);
+        in.reply().integer(intersect(options, limit == 0 ? Long.MAX_VALUE : limit, (_, _) -> {}));
     }
 }

@@ -1,0 +1,38 @@
+package io.redisreplicaset.datanode.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Commands on many sets: a fraction of a second where members and sets add up, and many minutes where
+/// they multiply.
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ManySetsTest {
+    private static final int MEMBERS = 20_000;
+    private static final int SETS = 100_000;
+
+    private static ClientUnderTest clientOfSets() {
+        ClientUnderTest client = new EngineUnderTest().client();
+        client.send(IntStream.range(0, MEMBERS).mapToObj(i -> "m" + i).collect(Collectors.joining(" ", "SADD all ", "")));
+        client.send("SADD s m7 other");
+        return client;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUNIONSTORE result %s all, 20001", "SDIFFSTORE result all %s, 19999", "ZDIFFSTORE result 100001 all %s, 19999"})
+    void a_member_is_not_looked_for_in_each_of_them(String request, int size) {
+        assertThat(clientOfSets().send(request.replace("%s", "s ".repeat(SETS).strip()))).isEqualTo(":" + size);
+    }
+
+    @Test
+    void common_members_are_counted_no_further_than_the_limit() {
+        assertThat(clientOfSets().send("ZINTERCARD " + SETS + " all".repeat(SETS) + " LIMIT 1")).isEqualTo(":1");
+    }
+}
