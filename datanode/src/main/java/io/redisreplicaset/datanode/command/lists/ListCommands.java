@@ -182,17 +182,14 @@ public final class ListCommands {
         }
         Request request = in.request();
         long most = count == 0 ? Long.MAX_VALUE : count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
-        long[] equal = ListSearch.all(list, request.buffer(), request.offset(3), request.length(3), most, count < 0);
-        for (int i = equal.length - 1; i >= 0; i--) {
-            list.remove(equal[i], 1); // from the end on, so that the others keep their places
-        }
-        if (equal.length > 0) {
+        long removed = ListSearch.remove(list, request.buffer(), request.offset(3), request.length(3), most, count < 0);
+        if (removed > 0) {
             in.event(KeyspaceEvents.LIST, "lrem", 1);
             in.removeIfEmpty(1, key, list);
             in.touched(1);
-            in.changed(equal.length);
+            in.changed(removed);
         }
-        in.reply().integer(equal.length);
+        in.reply().integer(removed);
     }
 
     private static void trim(Invocation in) {

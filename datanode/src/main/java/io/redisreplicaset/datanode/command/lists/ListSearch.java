@@ -7,10 +7,13 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.value.ListValue;
 import java.util.Arrays;
-import java.util.stream.LongStream;
+import java.util.function.Predicate;
 
 /// Elements of a list that are equal to one: LPOS, and what others search for.
 final class ListSearch {
+    /// Elements that are found before they are removed: the indexes of millions would fill the heap.
+    private static final int AT_ONCE = 256;
+
     private ListSearch() {}
 
     static void register(CommandTable table) {
@@ -26,27 +29,64 @@ final class ListSearch {
 
     /// The index of the first, -1 where there is none.
     static long first(ListValue list, byte[] wanted, int offset, int length) {
-        long[] found = all(list, wanted, offset, length, 1, false);
-        return found.length == 0 ? -1 : found[0];
+        long[] found = new long[1];
+        return find(list, 0, element -> isEqual(element, wanted, offset, length), found, 1) == 0 ? -1 : found[0];
     }
 
-    /// The indexes of the first ones, or of the last ones, in their order.
-    static long[] all(ListValue list, byte[] wanted, int offset, int length, long most, boolean fromEnd) {
-        LongStream.Builder found = LongStream.builder();
+    /// Removes the first ones, or the last ones.
+    ///
+    /// @return how many
+    static long remove(ListValue list, byte[] wanted, int offset, int length, long most, boolean fromEnd) {
+        Predicate<byte[]> isWanted = element -> isEqual(element, wanted, offset, length);
+        long[] found = new long[(int) Math.min(most, AT_ONCE)];
+        long from = fromEnd ? firstOfLast(list, isWanted, most) : 0;
+        long removed = 0;
+        while (removed < most && from < list.size()) {
+            int asked = (int) Math.min(found.length, most - removed);
+            int count = find(list, from, isWanted, found, asked);
+            removeAt(list, found, count);
+            removed += count;
+            from = count < asked ? list.size() : found[count - 1] + 1 - count;
+        }
+        return removed;
+    }
+
+    /// @param found gets the indexes of the next ones
+    /// @return how many it has got
+    private static int find(ListValue list, long from, Predicate<byte[]> isWanted, long[] found, int most) {
+        int[] count = {0};
+        list.forEach(from, list.size(), (index, element) -> {
+            if (isWanted.test(element)) {
+                found[count[0]++] = index;
+            }
+            return count[0] < most;
+        });
+        return count[0];
+    }
+
+    /// The index of the first of the last ones; the length of the list where there is none.
+    private static long firstOfLast(ListValue list, Predicate<byte[]> isWanted, long most) {
+        long[] first = {list.size()};
         long[] count = {0};
-        ListValue.Visitor visitor = (index, element) -> {
-            if (isEqual(element, wanted, offset, length)) {
-                found.add(index);
+        list.forEachBackwards((index, element) -> {
+            if (isWanted.test(element)) {
+                first[0] = index;
                 count[0]++;
             }
             return count[0] < most;
-        };
-        if (fromEnd) {
-            list.forEachBackwards(visitor);
-        } else {
-            list.forEach(0, list.size(), visitor);
+        });
+        return first[0];
+    }
+
+    /// From the end on, so that the others keep their places. Neighbours go together.
+    private static void removeAt(ListValue list, long[] indexes, int count) {
+        int end = count;
+        for (int i = count - 1; i >= 0; i--) {
+            if (i == 0 || indexes[i - 1] + 1 != indexes[i]) {
+                list.remove(indexes[i], end - i);
+                end = i;
+            }
         }
-        return found.build().sorted().toArray();
     }
 
     private static void positions(Invocation in) {
@@ -82,30 +122,28 @@ final class ListSearch {
             }
             return;
         }
-        long[] found = positions(in, list, rank, wantsOne ? 1 : most, looksAt);
+        int mark = in.reply().length();
+        long count = replyPositions(in, list, rank, wantsOne ? 1 : most, looksAt);
         if (!wantsOne) {
-            in.reply().array(found.length);
-            Arrays.stream(found).forEach(in.reply()::integer);
-        } else if (found.length == 0) {
+            in.reply().arrayBehind(mark, (int) count);
+        } else if (count == 0) {
             in.reply().nil();
-        } else {
-            in.reply().integer(found[0]);
         }
     }
 
     /// @param rank the first that counts; below 0 from the end
     /// @param most 0 for all
     /// @param looksAt elements that are looked at, 0 for all
-    private static long[] positions(Invocation in, ListValue list, long rank, long most, long looksAt) {
+    /// @return how many it has written
+    private static long replyPositions(Invocation in, ListValue list, long rank, long most, long looksAt) {
         byte[] wanted = in.bytes(2);
-        LongStream.Builder found = LongStream.builder();
         long[] state = {rank == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(rank) - 1, 0, 0};
         ListValue.Visitor visitor = (index, element) -> {
             if (isEqual(element, wanted, 0, wanted.length)) {
                 if (state[0] > 0) {
                     state[0]--;
                 } else {
-                    found.add(index);
+                    in.reply().integer(index);
                     state[1]++;
                 }
             }
@@ -116,6 +154,6 @@ final class ListSearch {
         } else {
             list.forEach(0, list.size(), visitor);
         }
-        return found.build().toArray();
+        return state[1];
     }
 }
