@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.Argument;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
@@ -69,6 +70,26 @@ final class CommandFactsTest {
         List<String> theirs = new ArrayList<>(factsOf("facts.tsv"));
         theirs.addAll(factsOf("facts-since-7.0.tsv"));
         assertThat(ours).containsExactlyInAnyOrderElementsOf(theirs);
+    }
+
+    @Test
+    void categories_and_what_is_done_to_keys_are_those_of_redis() throws IOException {
+        List<String> ours = all().stream().map(CommandFactsTest::access).toList();
+
+        assertThat(factsOf("access.tsv"))
+                .isNotEmpty()
+                .filteredOn(line -> !ours.contains(line))
+                .isEmpty();
+    }
+
+    private static String access(CommandSpec spec) {
+        String categories =
+                spec.categories().stream().map(Category::word).sorted().collect(Collectors.joining(" "));
+        String uses = spec.keys().stream()
+                .map(key -> String.join(" ", key.use().flags()))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return String.join("\t", spec.name(), categories, uses.isEmpty() ? "-" : uses);
     }
 
     @Test
