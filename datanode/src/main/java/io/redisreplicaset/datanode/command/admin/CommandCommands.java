@@ -20,7 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +124,7 @@ final class CommandCommands {
     }
 
     private static void docs(Invocation in) {
-        List<CommandSpec> wanted = new ArrayList<>();
+        Set<CommandSpec> wanted = new LinkedHashSet<>();
         if (in.count() == 2) {
             wanted.addAll(in.commands().all());
         } else {

@@ -229,7 +229,8 @@ final class SetCommand {
     /// Only with GET does SET tell what the key held.
     static KeyUse keyUse(Request request) {
         for (int i = 3; i < request.count(); i++) {
-            if (request.is(i, "get")) {
+            // Who may compare a value can guess it.
+            if (request.is(i, "get") || request.is(i, "ifeq")) {
                 return KeyUse.READS_AND_UPDATES;
             }
         }

@@ -90,7 +90,7 @@ public final class StringCommands {
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
-                .key(KeyUse.DELETES)
+                .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::deleteIfEqual));
         table.add(Group.STRING
                 .command("getex", -2, "6.2.0", "The value of a key, and a new time to live for it.")

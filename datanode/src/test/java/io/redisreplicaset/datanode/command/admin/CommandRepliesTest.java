@@ -53,4 +53,19 @@ final class CommandRepliesTest {
         assertThat(client.send("COMMAND GETKEYSANDFLAGS SET a b")).isEqualTo("[[\"a\", [+OW, +update]]]");
         assertThat(client.send("COMMAND GETKEYSANDFLAGS SET a b GET")).isEqualTo("[[\"a\", [+RW, +access, +update]]]");
     }
+
+    @Test
+    void who_compares_a_value_needs_the_right_to_read_it() {
+        client.send("ACL SETUSER writer on nopass +@all %W~*");
+        client.send("AUTH writer any");
+
+        assertThat(client.send("SET a b")).isEqualTo("+OK");
+        assertThat(client.send("SET a c IFEQ b")).startsWith("-NOPERM");
+        assertThat(client.send("DELIFEQ a b")).startsWith("-NOPERM");
+    }
+
+    @Test
+    void a_command_is_documented_once_however_often_it_is_named() {
+        assertThat(client.send("COMMAND DOCS set SET set")).isEqualTo(client.send("COMMAND DOCS set"));
+    }
 }
