@@ -145,7 +145,7 @@ final class DataNode {
                 : Optional.of(new SentinelService(core, loop, exit, line, files.folder()));
         sentinel.ifPresent(parts::add);
         parts.addAll(List.of(shutdown, admin, score, new SystemMemory(core.memoryUse(), clock.nanos())));
-        parts.add(new HeapGarbage(Runtime.getRuntime()));
+        parts.add(new HeapGarbage(Runtime.getRuntime(), clock));
         engine = new Engine(
                 core,
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),

@@ -10,12 +10,15 @@ final class HeapGarbageTest {
     private long takenMib = 32;
     private long seconds;
     private int collections;
+    private long pauseMillis = 5;
+    private long pausedNanos;
     private final HeapGarbage garbage =
-            new HeapGarbage(() -> (liveMib + garbageMib) << 20, () -> takenMib << 20, this::collect);
+            new HeapGarbage(() -> (liveMib + garbageMib) << 20, () -> takenMib << 20, this::collect, () -> pausedNanos);
 
     private void collect() {
         garbageMib = 0;
         collections++;
+        pausedNanos += pauseMillis * 1_000_000;
     }
 
     private void pass(int count, long mibEachSecond) {
@@ -71,5 +74,18 @@ final class HeapGarbageTest {
         pass(1000, 0);
 
         assertThat(collections).isEqualTo(1);
+    }
+
+    @Test
+    void where_much_lives_and_garbage_trickles_collections_are_rare() {
+        liveMib = 200;
+        pauseMillis = 400;
+
+        for (int i = 0; i < 60; i++) {
+            pass(1, 20);
+            pass(19, 0);
+        }
+
+        assertThat(collections).isLessThan(7);
     }
 }
