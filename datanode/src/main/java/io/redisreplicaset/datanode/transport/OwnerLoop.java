@@ -37,6 +37,7 @@ public final class OwnerLoop {
 
     /// Must be called on the thread that will run the loop.
     public OwnerLoop(TransportKind kind, Clock clock, Encryption encryption) {
+        HostResolver.keepAnswersForOneSecond();
         this.kind = kind;
         this.encryption = encryption;
         this.clock = clock;

@@ -49,7 +49,6 @@ public final class SentinelLinks {
         this.owner = owner;
         this.settings = settings;
         this.machine = machine;
-        HostResolver.keepAnswersForOneSecond();
     }
 
     public void resolve(String host) {
