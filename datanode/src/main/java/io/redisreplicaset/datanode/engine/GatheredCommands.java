@@ -24,6 +24,7 @@ final class GatheredCommands {
 
     /// @param arguments nobody changes them any more: a large one is kept, not copied
     void add(byte[]... arguments) {
+        requireNothingLent();
         last.array(arguments.length);
         for (byte[] argument : arguments) {
             last.bulkHeader(argument.length);
@@ -38,6 +39,7 @@ final class GatheredCommands {
     }
 
     void add(Request request) {
+        requireNothingLent();
         if (request.rawLength() > 0) {
             copy(request.buffer(), request.rawOffset(), request.rawLength());
             return;
@@ -54,10 +56,17 @@ final class GatheredCommands {
     ///
     /// @param request stays as it is until [#appendTo], which is all that may follow
     void lend(Request request) {
+        requireNothingLent();
         if (request.rawLength() < PIECE_BYTES) {
             add(request);
         } else {
             lent = request;
+        }
+    }
+
+    private void requireNothingLent() {
+        if (lent != null) {
+            throw new IllegalStateException("a change would enter the history before the one that it follows");
         }
     }
 
