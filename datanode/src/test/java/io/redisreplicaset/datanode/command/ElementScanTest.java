@@ -26,6 +26,7 @@ final class ElementScanTest {
         String rest = client.send(scan + " k " + first.substring(2, first.indexOf('"', 2)) + " COUNT 1000000");
 
         assertThat(rest.substring(0, 4)).isEqualTo("[\"0\"");
-        assertThat((first + rest).chars().filter(letter -> letter == '@').count()).isEqualTo(ELEMENTS);
+        assertThat((first + rest).chars().filter(letter -> letter == '@').count())
+                .isEqualTo(ELEMENTS);
     }
 }

@@ -20,19 +20,26 @@ final class ManySetsTest {
 
     private static ClientUnderTest clientOfSets() {
         ClientUnderTest client = new EngineUnderTest().client();
-        client.send(IntStream.range(0, MEMBERS).mapToObj(i -> "m" + i).collect(Collectors.joining(" ", "SADD all ", "")));
+        client.send(
+                IntStream.range(0, MEMBERS).mapToObj(i -> "m" + i).collect(Collectors.joining(" ", "SADD all ", "")));
         client.send("SADD s m7 other");
         return client;
     }
 
     @ParameterizedTest
-    @CsvSource({"SUNIONSTORE result %s all, 20001", "SDIFFSTORE result all %s, 19999", "ZDIFFSTORE result 100001 all %s, 19999"})
+    @CsvSource({
+        "SUNIONSTORE result %s all, 20001",
+        "SDIFFSTORE result all %s, 19999",
+        "ZDIFFSTORE result 100001 all %s, 19999"
+    })
     void a_member_is_not_looked_for_in_each_of_them(String request, int size) {
-        assertThat(clientOfSets().send(request.replace("%s", "s ".repeat(SETS).strip()))).isEqualTo(":" + size);
+        assertThat(clientOfSets().send(request.replace("%s", "s ".repeat(SETS).strip())))
+                .isEqualTo(":" + size);
     }
 
     @Test
     void common_members_are_counted_no_further_than_the_limit() {
-        assertThat(clientOfSets().send("ZINTERCARD " + SETS + " all".repeat(SETS) + " LIMIT 1")).isEqualTo(":1");
+        assertThat(clientOfSets().send("ZINTERCARD " + SETS + " all".repeat(SETS) + " LIMIT 1"))
+                .isEqualTo(":1");
     }
 }

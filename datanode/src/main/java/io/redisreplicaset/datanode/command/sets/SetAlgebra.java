@@ -211,10 +211,18 @@ final class SetAlgebra {
         if (first == null) {
             return;
         }
-        List<Compound> others = sets.stream().skip(1).filter(Objects::nonNull).map(Compound.class::cast).toList();
-        Subtrahends.use(in, first.size(), others, isInOthers -> first.forEach(member -> {
-            boolean _ = !isInOthers.test(member) && found.test(member);
-        }));
+        List<Compound> others = sets.stream()
+                .skip(1)
+                .filter(Objects::nonNull)
+                .map(Compound.class::cast)
+                .toList();
+        Subtrahends.use(
+                in,
+                first.size(),
+                others,
+                isInOthers -> first.forEach(member -> {
+                    boolean _ = !isInOthers.test(member) && found.test(member);
+                }));
     }
 
     private static boolean isInNone(List<@Nullable SetValue> sets, byte[] member) {

@@ -287,12 +287,20 @@ final class SortedSetAlgebra {
 
     private static void subtract(Invocation in, Options options, SortedSetValue result) {
         Source first = options.sources.getFirst();
-        List<Compound> others = options.sources.stream().skip(1).map(Source::value).filter(Objects::nonNull).toList();
-        Subtrahends.use(in, first.size(), others, isInOthers -> first.forEach((member, score) -> {
-            if (!isInOthers.test(member)) {
-                result.put(member, score);
-            }
-        }));
+        List<Compound> others = options.sources.stream()
+                .skip(1)
+                .map(Source::value)
+                .filter(Objects::nonNull)
+                .toList();
+        Subtrahends.use(
+                in,
+                first.size(),
+                others,
+                isInOthers -> first.forEach((member, score) -> {
+                    if (!isInOthers.test(member)) {
+                        result.put(member, score);
+                    }
+                }));
     }
 
     private static void reply(Invocation in, Operation operation) {
