@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.app;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -20,23 +22,30 @@ final class ClusterClient {
 
     static KubernetesClient open() {
         return new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder()
-                        .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
-                        .withConnectionTimeout(REQUEST_TIMEOUT_MILLIS)
-                        .withRequestRetryBackoffLimit(REQUEST_RETRIES)
-                        .build())
+                .withConfig(impatient(new ConfigBuilder().build()))
                 .withKubernetesSerialization(serialization())
+                .build();
+    }
+
+    static Config impatient(Config found) {
+        return new ConfigBuilder(found)
+                .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
+                .withConnectionTimeout(REQUEST_TIMEOUT_MILLIS)
+                .withRequestRetryBackoffLimit(REQUEST_RETRIES)
                 .build();
     }
 
     /// Reads no managed fields: nobody here asks who wrote what, and they are half of every object in a cache.
     static KubernetesSerialization serialization() {
-        return new KubernetesSerialization(
+        KubernetesSerialization serialization = new KubernetesSerialization(
                 JsonMapper.builder()
                         .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
                         .build(),
                 // Else the first unknown kind would load the classes of every kind there is: 40 MB.
                 false);
+        // By this a watch is told that it has expired. Unread, it would ask for the same version for ever.
+        serialization.registerKubernetesResource(Status.class);
+        return serialization;
     }
 
     @JsonIgnoreProperties("managedFields")

@@ -3,6 +3,8 @@ package io.redisreplicaset.operator.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.WatchEvent;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,14 @@ final class ClusterClientTest {
         assertThat(pod.getMetadata().getManagedFields()).isEmpty();
         assertThat(pod.getMetadata().getAdditionalProperties()).isEmpty();
         assertThat(pod.getMetadata().getLabels()).containsEntry("a", "b");
+    }
+
+    @Test
+    void the_word_that_a_watch_has_expired_is_understood() {
+        WatchEvent event = serialization.unmarshal("""
+                {"type": "ERROR", "object": {"apiVersion": "v1", "kind": "Status", "code": 410}}""", WatchEvent.class);
+
+        assertThat(event.getObject()).isInstanceOf(Status.class);
     }
 
     @Test

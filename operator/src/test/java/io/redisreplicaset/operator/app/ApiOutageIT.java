@@ -1,0 +1,75 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.RealNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The real client, informers and framework through an outage of the API server. Where in a plan it may come is
+/// enumerated by the simulation's `EveryStepSimTest`. `-Doutage.seconds=60` is the long form.
+final class ApiOutageIT {
+    private static final String NAMESPACE = "outage";
+    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 2));
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    @TempDir
+    private Path disks;
+
+    @Test
+    void what_happened_meanwhile_is_made_good_although_no_watch_tells_of_it() throws IOException {
+        KubernetesClient client = SERVER.client();
+        CommittedCrd.apply(client, CommittedCrd.read());
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(NAMESPACE)
+                        .endMetadata()
+                        .build())
+                .create();
+        OperatedSet set = new OperatedSet(client, NAMESPACE);
+        var readers = client.services().inNamespace(NAMESPACE).withName("cache-ro");
+        var settings = new OperatorSettings(Set.of(NAMESPACE), "node:1", false, "lease", NAMESPACE, 0);
+
+        try (FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks);
+                ApiPath path = new ApiPath(client.getConfiguration());
+                OperatorProcess operator = new OperatorProcess(settings, path.client(), "operator")) {
+            operator.start();
+            set.create("{replicas: 3}");
+            set.awaitRunning();
+
+            path.cut();
+            String master = set.master();
+            kubelet.kill(master);
+            readers.delete();
+            set.patch("{podLabels: {written: meanwhile}}");
+            await().during(OUTAGE).atMost(OUTAGE.plus(PATIENCE)).until(() -> master.equals(set.master()));
+            path.mend();
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(set.master()).isNotEqualTo(master);
+                assertThat(set.roles()).containsEntry(set.master(), "master").containsEntry(master, "replica");
+                assertThat(readers.get()).isNotNull();
+                assertThat(client.pods()
+                                .inNamespace(NAMESPACE)
+                                .withLabel("written")
+                                .list()
+                                .getItems())
+                        .hasSize(3);
+                assertThat(path.expired()).isEmpty();
+            });
+            set.awaitRunning();
+        }
+    }
+}
