@@ -43,6 +43,7 @@ final class Cluster {
     private String masterEndpoint = "";
     private int hosts;
     private long version;
+    private Optional<View> stale = Optional.empty();
 
     Cluster(Sim sim) {
         this.sim = sim;
@@ -98,7 +99,24 @@ final class Cluster {
     /// Shows all coordinators what is so now.
     void changed() {
         version++;
-        sim.show(view());
+        if (stale.isEmpty()) {
+            sim.show(view());
+        }
+    }
+
+    /// What a coordinator that begins is shown.
+    View cachedView() {
+        return stale.orElseGet(this::view);
+    }
+
+    /// The watches bring nothing for that long. Then they have expired: a list shows what is so, and nothing of what
+    /// was in between. Writes go on, and the record is read live.
+    void watchesStandStill(long nanos) {
+        stale = Optional.of(view());
+        sim.time().after(nanos, () -> {
+            stale = Optional.empty();
+            changed();
+        });
     }
 
     // ------------------------------------------------------------------ what coordinators ask for

@@ -30,11 +30,12 @@ final class Coordinator {
 
     private final Sim sim;
     private final String name;
-    private final Duration clockOffset;
     private final List<Runnable> keptForLater = new ArrayList<>();
+    private Duration clockOffset;
     private Lane toApi;
     private Lane fromApi;
     private int incarnation;
+    private int deeds;
     private boolean isAlive;
     private boolean isFrozen;
     private boolean willThink;
@@ -89,6 +90,21 @@ final class Coordinator {
         return EPOCH_OF_ITS_CLOCK.plus(clockOffset).plusNanos(sim.time().now());
     }
 
+    /// Only between two incarnations: within one the clock is steady.
+    void clockJumps(Duration by) {
+        clockOffset = clockOffset.plus(by);
+    }
+
+    /// It has begun something that changes a node, a pod or the record.
+    void acted() {
+        deeds++;
+    }
+
+    /// How often it has [#acted], in all its incarnations.
+    int deeds() {
+        return deeds;
+    }
+
     private Knowledge known() {
         Knowledge present = knowledge;
         if (present == null) {
@@ -107,7 +123,7 @@ final class Coordinator {
         sim.trace().add(name, "begins", incarnation);
         int mine = incarnation;
         learnLater(mine, sim.store().record());
-        learnLater(mine, sim.cluster().view());
+        learnLater(mine, sim.cluster().cachedView());
         poll(mine);
     }
 

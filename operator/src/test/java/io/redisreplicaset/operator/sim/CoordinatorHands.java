@@ -62,6 +62,7 @@ final class CoordinatorHands {
     // ------------------------------------------------------------------ the API server
 
     private void api(Action action, Runnable effect) {
+        owner.acted();
         endsAtLast(action);
         owner.toApi().send(() -> {
             effect.run();
@@ -70,6 +71,7 @@ final class CoordinatorHands {
     }
 
     private void save(Action.SaveRecord save) {
+        owner.acted();
         endsAtLast(save);
         owner.toApi().send(() -> {
             boolean isTaken = sim.store().save(save.expectedVersion(), save.record());
@@ -107,6 +109,7 @@ final class CoordinatorHands {
     }
 
     private void command(Action action, NodeCommand command) {
+        owner.acted();
         sim.trace()
                 .add(
                         owner.name(),

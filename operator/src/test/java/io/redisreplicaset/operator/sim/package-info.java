@@ -17,6 +17,8 @@
 /// - One number makes a run: [SimRun]. It draws the set, the faults and every delay, and gives the same run again.
 /// - After a time of faults comes peace, and the set must be whole again by itself ([Wholeness]), or have lost more
 ///   than it can bear ([Prospects]).
+/// - Where chance is not enough: [EveryStepSimTest] lets each [Mishap] befall the coordinator after each deed of each
+///   [Undertaking].
 /// - [Wrong] holds the mistakes that must be noticed; for each there is a course of events in [Schedules] that shows
 ///   what it costs.
 ///

@@ -1,0 +1,97 @@
+package io.redisreplicaset.operator.sim;
+
+import io.redisreplicaset.operator.api.Durability;
+import io.redisreplicaset.operator.api.TopologyType;
+import io.redisreplicaset.operator.topology.UpdatePace;
+import io.redisreplicaset.operator.topology.Upkeep;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/// Each thing that takes a coordinator several steps: what brings it about, and by what one sees that it is done.
+enum Undertaking {
+    FIRST_START,
+    FAILOVER_OF_A_KILLED_MASTER,
+    FAILOVER_OF_A_FROZEN_MASTER,
+    FAILOVER_OF_A_LOST_DISK,
+    EVICTION_OF_THE_MASTER,
+    SWITCHOVER,
+    ROLLING_UPDATE,
+    SCALING_UP,
+    SCALING_DOWN,
+    ANOTHER_WRITE_QUORUM,
+    REPAIR_OF_A_CHAIN,
+    FENCING_OF_THE_MASTER,
+    HIBERNATION,
+    WAKING_UP;
+
+    private static final long FROZEN = 6 * VirtualTime.SECOND;
+
+    SimSettings settings() {
+        SimSettings set = SimSettings.of(this == SCALING_DOWN ? 4 : 3, Durability.QUORUM)
+                .leadingClients()
+                .withCoordinators(2);
+        return this == REPAIR_OF_A_CHAIN ? set.with(TopologyType.CHAIN) : set;
+    }
+
+    /// Brings a set that has just been created to where this begins.
+    void prepare(Schedule at) {
+        if (this != FIRST_START) {
+            at.settled();
+            at.pass(2_000);
+        }
+        if (this == WAKING_UP) {
+            HIBERNATION.cause(at).run();
+            at.until(() -> HIBERNATION.isDone(at));
+        }
+    }
+
+    Runnable cause(Schedule at) {
+        Sim sim = at.sim();
+        return switch (this) {
+            case FIRST_START -> () -> {};
+            case FAILOVER_OF_A_KILLED_MASTER -> () -> at.kill("n-0");
+            case FAILOVER_OF_A_FROZEN_MASTER ->
+                () -> {
+                    at.pod("n-0").freeze();
+                    sim.time().after(FROZEN, at.pod("n-0")::thaw);
+                };
+            case FAILOVER_OF_A_LOST_DISK -> () -> at.loseDisk("n-0");
+            case EVICTION_OF_THE_MASTER -> () -> sim.cluster().delete("n-0");
+            case SWITCHOVER -> () -> sim.wants(intent -> IntentChange.switchover(intent, Optional.of("n-2")));
+            case ROLLING_UPDATE -> () -> sim.wants(intent -> IntentChange.revision(intent, "r2"));
+            case SCALING_UP -> () -> sim.wants(intent -> IntentChange.replicas(intent, 4));
+            case SCALING_DOWN -> () -> sim.wants(intent -> IntentChange.replicas(intent, 3));
+            case ANOTHER_WRITE_QUORUM -> () -> sim.wants(intent -> IntentChange.writeQuorum(intent, OptionalInt.of(3)));
+            case REPAIR_OF_A_CHAIN -> () -> at.loseDisk("n-1");
+            case FENCING_OF_THE_MASTER -> wants(sim, Set.of("n-0"), false);
+            case HIBERNATION -> wants(sim, Set.of(), true);
+            case WAKING_UP -> wants(sim, Set.of(), false);
+        };
+    }
+
+    private static Runnable wants(Sim sim, Set<String> fenced, boolean hibernated) {
+        return () -> sim.wants(intent -> intent.with(new Upkeep(2, UpdatePace.DEFAULT, fenced, hibernated)));
+    }
+
+    boolean isDone(Schedule at) {
+        var record = at.sim().store().record();
+        boolean isWhole = new Wholeness(at.sim()).is();
+        return switch (this) {
+            case HIBERNATION -> at.sim().cluster().pods().isEmpty();
+            case SWITCHOVER -> isWhole && record.isMaster("n-2");
+            case FENCING_OF_THE_MASTER -> isWhole && !record.isMaster("n-0");
+            case EVICTION_OF_THE_MASTER -> isWhole && record.epoch() > 1;
+            case ANOTHER_WRITE_QUORUM -> isWhole && record.config().writeQuorum() == 3;
+            case FAILOVER_OF_A_FROZEN_MASTER -> isWhole && !at.pod("n-0").isFrozen();
+            case FIRST_START,
+                    FAILOVER_OF_A_KILLED_MASTER,
+                    FAILOVER_OF_A_LOST_DISK,
+                    ROLLING_UPDATE,
+                    SCALING_UP,
+                    SCALING_DOWN,
+                    REPAIR_OF_A_CHAIN,
+                    WAKING_UP -> isWhole;
+        };
+    }
+}
