@@ -7,7 +7,8 @@ import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 /// The way to the API server: that of the pod, else of the kubeconfig.
@@ -21,10 +22,18 @@ final class ClusterClient {
     private ClusterClient() {}
 
     static KubernetesClient open() {
-        return new KubernetesClientBuilder()
-                .withConfig(impatient(new ConfigBuilder().build()))
-                .withKubernetesSerialization(serialization())
-                .build();
+        return open(impatient(new ConfigBuilder().build()));
+    }
+
+    /// As the client's own builder does it, which has no place for something around the HTTP client.
+    static KubernetesClient open(Config config) {
+        return new KubernetesClientImpl(
+                new RequestLanes(HttpClientUtils.getHttpClientFactory()
+                        .newBuilder(config)
+                        .build()),
+                config,
+                KubernetesClientImpl.DEFAULT_EXECUTOR_SUPPLIER,
+                serialization());
     }
 
     static Config impatient(Config found) {

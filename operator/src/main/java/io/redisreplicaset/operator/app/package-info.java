@@ -15,6 +15,7 @@
 /// | [HealthServer] | `/livez`, `/readyz`, `/metrics` |
 /// | `OperatorSettings` | what an operator is started with |
 /// | `ClusterClient`, `Framework` | the way to the API server; how the operator framework is used |
+/// | `RequestLanes` | how many requests are under way at once, and which go first |
 /// | `VersionCommand`, `RrsVersion` | `rrs version`; the release, as the jar says it |
 @NullMarked
 package io.redisreplicaset.operator.app;

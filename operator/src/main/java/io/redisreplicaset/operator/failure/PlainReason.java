@@ -68,6 +68,10 @@ public final class PlainReason {
         if (message == null || (cause != null && message.equals(cause.toString()))) {
             return of(cause);
         }
+        // The Kubernetes client says what it tried, and leaves the reason to the cause.
+        if (cause != null && (message.endsWith(" failed.") || message.equals("An error has occurred."))) {
+            return message.substring(0, message.length() - 1) + ": " + of(cause);
+        }
         if (message.startsWith("connection timed out")) {
             return "Connection timed out";
         }

@@ -67,7 +67,7 @@ final class ApiOutageIT {
                                 .list()
                                 .getItems())
                         .hasSize(3);
-                assertThat(path.expired()).isEmpty();
+                assertThat(path.hasExpired()).isFalse();
             });
             set.awaitRunning();
         }

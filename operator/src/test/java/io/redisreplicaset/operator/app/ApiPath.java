@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
-/// One client's way to the API server, which can be cut. Afterwards its watches have expired, as those of a busy
-/// cluster do in minutes: each asks for a version that the API server has forgotten, until the client lists anew.
+/// One client's way to the API server, which can be cut. Afterwards its watch of the sets has expired, as watches of a
+/// busy cluster do in minutes: it asks for a version from before the CRD, until the client lists anew. (Of the other
+/// kinds a young API server has forgotten nothing.)
 @NullMarked
 final class ApiPath implements Interceptor, AutoCloseable {
     private final Config real;
     private final ServerSocket entrance = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-    private final Set<String> watched = ConcurrentHashMap.newKeySet();
-    private final Set<String> expired = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasExpired;
     private volatile boolean isCut;
 
     ApiPath(Config real) throws IOException {
@@ -51,26 +51,23 @@ final class ApiPath implements Interceptor, AutoCloseable {
     }
 
     void mend() {
-        expired.addAll(watched);
+        hasExpired = true;
         isCut = false;
     }
 
-    /// The paths of the watches that were not begun anew yet.
-    Set<String> expired() {
-        return Set.copyOf(expired);
+    /// From [#mend] until the sets are listed.
+    boolean hasExpired() {
+        return hasExpired;
     }
 
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-        String path = request.uri().getPath();
-        String uri = request.uri().toString();
-        if (uri.contains("watch=true")) {
-            watched.add(path);
-            if (expired.contains(path)) {
+        if (hasExpired && request.uri().getPath().endsWith("/redisreplicasets")) {
+            String uri = request.uri().toString();
+            hasExpired = uri.contains("watch=true");
+            if (hasExpired) {
                 builder.uri(URI.create(uri.replaceFirst("resourceVersion=\\d+", "resourceVersion=1")));
             }
-        } else if (request.method().equals("GET")) {
-            expired.remove(path);
         }
     }
 

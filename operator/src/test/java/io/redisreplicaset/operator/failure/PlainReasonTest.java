@@ -22,6 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class PlainReasonTest {
     static Stream<Arguments> failures() {
         return Stream.of(
+                Arguments.of(
+                        new IllegalStateException("Operation: [get] failed.", new ConnectException("No route to host")),
+                        "Operation: [get] failed: No route to host"),
                 Arguments.of(new ConnectException("Connection refused"), "Connection refused"),
                 Arguments.of(new ConnectException("finishConnect(..) failed with error(-111)"), "Connection refused"),
                 Arguments.of(

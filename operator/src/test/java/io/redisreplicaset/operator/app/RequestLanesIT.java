@@ -1,0 +1,71 @@
+package io.redisreplicaset.operator.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The operator's client, before a server that keeps each question for a Service waiting.
+final class RequestLanesIT {
+    private static final Executor THREADS = Thread::startVirtualThread;
+
+    private final CompletableFuture<Boolean> mayAnswer = new CompletableFuture<>();
+    private final AtomicInteger arrived = new AtomicInteger();
+
+    @Test
+    void a_crowd_waits_for_its_turn_while_the_lease_and_a_failover_pass() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(THREADS);
+        server.createContext("/", this::answer);
+        server.start();
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
+                .withNamespace("shop")
+                .withRequestTimeout((int) OperatedSet.PATIENCE.toMillis())
+                .build();
+        try (KubernetesClient client = ClusterClient.open(config)) {
+            List<CompletableFuture<Void>> crowd = Stream.generate(() -> CompletableFuture.runAsync(
+                            () -> client.services().withName("cache").get(), THREADS))
+                    .limit(3 * RequestLanes.WIDTH)
+                    .toList();
+            await().atMost(OperatedSet.PATIENCE).until(() -> arrived.get() >= RequestLanes.WIDTH);
+
+            assertThat(client.leases().withName("lease").get()).isNull();
+            assertThat(client.resources(RedisReplicaSet.class).withName("cache").get())
+                    .isNull();
+            assertThat(arrived).hasValue(RequestLanes.WIDTH);
+
+            mayAnswer.complete(true);
+            crowd.forEach(CompletableFuture::join);
+            assertThat(arrived).hasValue(crowd.size());
+        } finally {
+            mayAnswer.complete(true);
+            server.stop(0);
+        }
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            if (exchange.getRequestURI().getPath().contains("/services/")) {
+                arrived.incrementAndGet();
+                mayAnswer.join();
+            }
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);
+        }
+    }
+}
