@@ -41,8 +41,9 @@ resources:
     memory: 256Mi
   limits:
     memory: 256Mi
-# Options of the operator's JVM.
-javaOptions: -XX:MaxRAMPercentage=65
+# Options of the operator's JVM. It needs some 130 MiB beside its heap; the first figure is the heap's share of
+# limits up to 300 MiB, the second of larger ones.
+javaOptions: -XX:MinRAMPercentage=42 -XX:MaxRAMPercentage=50
 
 podLabels: {}
 podAnnotations: {}

@@ -45,7 +45,7 @@ spec:
             - --leader-election-lease=redisreplicaset-operator
           env:
             - name: JDK_JAVA_OPTIONS
-              value: -XX:MaxRAMPercentage=65
+              value: -XX:MinRAMPercentage=42 -XX:MaxRAMPercentage=50
           ports:
             - name: http
               containerPort: 8080

@@ -19,6 +19,9 @@ import javax.net.ssl.SSLSocket;
 
 /// One connection to a data node. One thread at a time; only [#close] may come from another one, and wakes a reader.
 public final class NodeConnection implements AutoCloseable {
+    /// A status fits. An operator holds two connections to each of hundreds of nodes.
+    private static final int READ_BYTES = 2048;
+
     /// The one below TLS. Closing that of TLS could wait for a frozen node.
     private final Socket socket;
 
@@ -32,7 +35,7 @@ public final class NodeConnection implements AutoCloseable {
     private NodeConnection(Socket socket, Socket outermost) throws IOException {
         this.socket = socket;
         this.wire = outermost.getOutputStream();
-        this.in = new PushbackInputStream(new BufferedInputStream(outermost.getInputStream()));
+        this.in = new PushbackInputStream(new BufferedInputStream(outermost.getInputStream(), READ_BYTES));
         this.reader = new RespReader(in);
     }
 

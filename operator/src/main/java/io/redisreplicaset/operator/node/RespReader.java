@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /// Reads replies from a stream, one at a time. What a data node may send is small; what is larger is not from one.
 final class RespReader {
@@ -17,10 +16,10 @@ final class RespReader {
     static final int MAX_ELEMENTS = 4096;
     static final int MAX_DEPTH = 8;
 
-    /// The one way to write a number; Java's own reader takes other digits and signs too.
-    private static final Pattern NUMBER = Pattern.compile("0|-?[1-9][0-9]*");
-
     private final InputStream in;
+
+    /// One for all lines: a status has more than a hundred, and an operator reads thousands of those a second.
+    private byte[] lineBytes = new byte[64];
 
     /// @param in buffered: it is read byte by byte
     RespReader(InputStream in) {
@@ -52,7 +51,7 @@ final class RespReader {
     }
 
     private RespReply bulk() throws IOException {
-        int length = length("a bulk", MAX_BULK_BYTES);
+        int length = length("the length of a bulk", MAX_BULK_BYTES);
         if (length < 0) {
             return new RespReply.Absent();
         }
@@ -67,7 +66,7 @@ final class RespReader {
     }
 
     private RespReply sequence(int depth) throws IOException {
-        int length = length("an array", MAX_ELEMENTS);
+        int length = length("the length of an array", MAX_ELEMENTS);
         if (length < 0) {
             return new RespReply.Absent();
         }
@@ -79,9 +78,9 @@ final class RespReader {
     }
 
     private int length(String what, int most) throws IOException {
-        long length = whole(line(), "the length of " + what);
+        long length = whole(line(), what);
         if (length < -1 || length > most) {
-            throw new ProtocolException("the length of " + what + ": wanted -1 to " + most + ", got " + length);
+            throw new ProtocolException(what + ": wanted -1 to " + most + ", got " + length);
         }
         return (int) length;
     }
@@ -94,8 +93,10 @@ final class RespReader {
 
     private static long whole(String text, String what) throws IOException {
         try {
-            if (NUMBER.matcher(text).matches()) {
-                return Long.parseLong(text);
+            long number = Long.parseLong(text);
+            // There is one way to write a number; Java's own reader takes other digits and signs too.
+            if (Long.toString(number).equals(text)) {
+                return number;
             }
         } catch (NumberFormatException _) {
             // Too large a number is refused as none is.
@@ -104,21 +105,20 @@ final class RespReader {
     }
 
     private String line() throws IOException {
-        byte[] bytes = new byte[64];
         int length = 0;
         for (int next = next(); next != '\r'; next = next()) {
             if (length == MAX_LINE_BYTES) {
                 throw new ProtocolException("a line is longer than " + MAX_LINE_BYTES + " bytes");
             }
-            if (length == bytes.length) {
-                bytes = Arrays.copyOf(bytes, length * 2);
+            if (length == lineBytes.length) {
+                lineBytes = Arrays.copyOf(lineBytes, length * 2);
             }
-            bytes[length++] = (byte) next;
+            lineBytes[length++] = (byte) next;
         }
         if (next() != '\n') {
             throw new ProtocolException("a line ends in CR without LF");
         }
-        return new String(bytes, 0, length, StandardCharsets.UTF_8);
+        return new String(lineBytes, 0, length, StandardCharsets.UTF_8);
     }
 
     private int next() throws IOException {

@@ -58,6 +58,7 @@ public final class OperatorMetrics {
     private final Map<SetReference, List<Gauge>> gauges = new ConcurrentHashMap<>();
     private final Map<SetReference, Instant> certificateEnds = new ConcurrentHashMap<>();
     private final Map<SetReference, Gauge> certificateGauges = new ConcurrentHashMap<>();
+    private final Map<Boolean, Timer> probes = new ConcurrentHashMap<>();
     private final AtomicInteger leads = new AtomicInteger();
 
     public OperatorMetrics(MeterRegistry registry) {
@@ -226,12 +227,15 @@ public final class OperatorMetrics {
 
     /// rrs_operator_node_probe_duration_seconds{outcome}
     public void probed(boolean answered, Duration took) {
-        timer(
-                        "rrs.operator.node.probe.duration",
-                        "How long a data node took to tell its status.",
-                        Tags.of("outcome", answered ? "answered" : "failed"),
-                        PROBE_BUCKETS)
-                .record(took);
+        probes.computeIfAbsent(answered, this::probe).record(took);
+    }
+
+    private Timer probe(boolean answered) {
+        return timer(
+                "rrs.operator.node.probe.duration",
+                "How long a data node took to tell its status.",
+                Tags.of("outcome", answered ? "answered" : "failed"),
+                PROBE_BUCKETS);
     }
 
     /// rrs_operator_writes_total{object}: at rest it stands still.
