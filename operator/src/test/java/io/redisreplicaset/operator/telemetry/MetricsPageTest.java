@@ -1,0 +1,90 @@
+package io.redisreplicaset.operator.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.FailoverFigures;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics.SetFigures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/// `config/docs/metrics.md` is made of what the operator exports.
+final class MetricsPageTest {
+    private static final String SOURCE =
+            "operator/src/main/java/io/redisreplicaset/operator/telemetry/OperatorMetrics.java";
+    private static final String HEAD = """
+            # The operator's metrics
+
+            <!-- Made of the code by MetricsPageTest. Do not edit. -->
+
+            On port 8080, at `/metrics`, in Prometheus's form, beside the JVM's own (`jvm_…`, `process_…`, `system_…`). Only the
+            leader has figures of sets. Those with the label `set` go when their set does; nothing else grows with the number of
+            sets. A histogram has `_bucket`, `_count` and `_sum`, and a gauge `_max` of the last minutes. Which of them deserve
+            an alert: [operations.md](operations.md#metrics-worth-an-alert).
+
+            | metric | type | labels | meaning |
+            |---|---|---|---|
+            """;
+
+    private final PrometheusMeterRegistry registry = withEveryMetric();
+
+    /// Many appear only with their first value.
+    private static PrometheusMeterRegistry withEveryMetric() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        OperatorMetrics metrics = new OperatorMetrics(registry);
+        SetReference set = new SetReference("shop", "cache", "uid");
+        Duration some = Duration.ofMillis(1);
+        metrics.saw(set, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, 0));
+        metrics.certificateEnds(set, Optional.of(Instant.EPOCH));
+        metrics.attemptEnded(new FailoverFigures("failover", "completed", some, some));
+        metrics.reconciled("done", some);
+        metrics.probed(true, some);
+        metrics.wrote("status");
+        metrics.eventDropped("queue full");
+        return registry;
+    }
+
+    @Test
+    void the_page_says_what_is_exported() {
+        String rows = registry.getMeters().stream()
+                .map(meter -> row(meter.getId()))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining());
+
+        new CommittedFile("config/docs/metrics.md").mustBe(HEAD + rows, MetricsPageTest.class);
+    }
+
+    @Test
+    void no_metric_that_the_code_names_is_left_out() {
+        assertThat(Pattern.compile("rrs_operator_\\w+")
+                        .matcher(new CommittedFile(SOURCE).text())
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(registry.scrape())
+                        .withFailMessage("withEveryMetric() does not bring about %s", name.group())
+                        .contains("# TYPE " + name.group() + " "));
+    }
+
+    private String row(Meter.Id id) {
+        String plain = id.getConventionName(registry.config().namingConvention());
+        String name = id.getType() == Meter.Type.COUNTER ? plain + "_total" : plain;
+        String type = registry.scrape()
+                .lines()
+                .filter(line -> line.startsWith("# TYPE " + name + " "))
+                .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+                .findFirst()
+                .orElseThrow();
+        String labels = id.getTags().stream().map(Tag::getKey).collect(Collectors.joining(", "));
+        return "| `%s` | %s | %s | %s |\n".formatted(name, type, labels, id.getDescription());
+    }
+}
