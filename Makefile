@@ -44,6 +44,10 @@ test-quick: ## Run the tests that need nothing but Java: unit and simulation.
 image: build ## Make both container images, as tars under target/, with no Docker engine.
 	@config/image/build
 
+.PHONY: release
+release: build ## Make all files of a release under target/release, signed by KEY=<a key of gpg>; publish nothing.
+	@config/release/build "$(KEY)" $(PREVIOUS)
+
 .PHONY: cluster
 cluster: image ## Start a one-node Kubernetes with the operator in it (as root; the first time builds it, about 8 minutes).
 	@config/cluster/up >/dev/null
@@ -92,6 +96,10 @@ bench-failover: build ## Measure the failover against Sentinel, in the same run.
 .PHONY: bench-sentinel
 bench-sentinel: build ## Measure our Sentinel against redis-sentinel: failovers, and 100 masters (ARGS=--help: options).
 	@config/bench/sentinel $(ARGS)
+
+.PHONY: bench-sets
+bench-sets: $(BUILT) ## Measure one operator with 200 sets of three, some five minutes (ARGS=--help: options).
+	@config/bench/sets $(ARGS)
 
 .PHONY: torture
 torture: build ## Torment sets with faults under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).

@@ -1,0 +1,130 @@
+package io.redisreplicaset.operator.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.redisreplicaset.operator.CommittedFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+/// `config/olm` installs what the chart installs: its ClusterServiceVersion is made of the chart's objects. `make
+/// release` adds the CRDs, and has the bundle checked by the operator framework's validators.
+final class OlmBundleTest {
+    private static final String NAME = "redisreplicaset-operator";
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES, YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+            // OLM would take the comment before it for the file's one document.
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .build();
+
+    /// What no other source says.
+    private static final String FRAME = """
+            apiVersion: operators.coreos.com/v1alpha1
+            kind: ClusterServiceVersion
+            metadata:
+              annotations: {capabilities: Seamless Upgrades, categories: Database}
+            spec:
+              displayName: RedisReplicaSet
+              provider: {name: RedisReplicaSet}
+              maturity: alpha
+              installModes:
+                - {type: AllNamespaces, supported: true}
+                - {type: OwnNamespace, supported: false}
+                - {type: SingleNamespace, supported: false}
+                - {type: MultiNamespace, supported: false}
+            """;
+
+    @Test
+    void the_cluster_service_version_is_what_the_chart_says() throws IOException {
+        new CommittedFile("config/olm/manifests/" + NAME + ".clusterserviceversion.yaml")
+                .mustBe(
+                        "# Made of the chart by OlmBundleTest. Do not edit.\n"
+                                + YAML.writeValueAsString(serviceVersion(Manifests.ofChart(""))),
+                        OlmBundleTest.class);
+    }
+
+    @Test
+    void the_image_of_the_bundle_has_its_annotations_as_labels() throws IOException {
+        List<String> labels = read("config/olm/metadata/annotations.yaml").path("annotations").properties().stream()
+                .map(each -> "LABEL " + each.getKey() + "=" + each.getValue().asText())
+                .toList();
+
+        assertThat(new CommittedFile("config/olm/bundle.Dockerfile").text().lines())
+                .filteredOn(line -> line.startsWith("LABEL "))
+                .isNotEmpty()
+                .isEqualTo(labels);
+    }
+
+    private static JsonNode serviceVersion(Manifests chart) throws IOException {
+        JsonNode about = read("charts/" + NAME + "/Chart.yaml");
+        // It is part of an object's name.
+        String version = about.path("version").asText().toLowerCase(Locale.ROOT);
+        String image = chart.one("Deployment", NAME)
+                .at("/spec/template/spec/containers/0/image")
+                .asText();
+        ObjectNode csv = (ObjectNode) YAML.readTree(FRAME);
+        csv.withObject("/metadata").put("name", NAME + ".v" + version);
+        csv.withObject("/metadata/annotations")
+                .put("containerImage", image)
+                .put("olm.skipRange", "<" + version)
+                .put(
+                        "alm-examples",
+                        YAML.createArrayNode()
+                                .add(read("config/samples/cache.yaml"))
+                                .toString());
+        ObjectNode spec = csv.withObject("/spec")
+                .put("version", version)
+                .put("description", about.path("description").asText())
+                .put("minKubeVersion", about.path("kubeVersion").asText().replaceAll("^>=|-0$", ""));
+        spec.set("keywords", about.path("keywords"));
+        ArrayNode images = spec.putArray("relatedImages");
+        images.addObject().put("name", "operator").put("image", image);
+        images.addObject()
+                .put("name", "node")
+                .set("image", read("charts/" + NAME + "/values.yaml").at("/dataNode/image"));
+        chart.all("CustomResourceDefinition")
+                .forEach(crd ->
+                        spec.withArray("/customresourcedefinitions/owned").add(owned(crd)));
+        spec.set("install", install(chart));
+        return csv;
+    }
+
+    private static JsonNode owned(JsonNode crd) {
+        String description =
+                crd.at("/spec/versions/0/schema/openAPIV3Schema/description").asText();
+        return YAML.createObjectNode()
+                .put("name", crd.at("/metadata/name").asText())
+                .put("version", crd.at("/spec/versions/0/name").asText())
+                .put("kind", crd.at("/spec/names/kind").asText())
+                .put("displayName", crd.at("/spec/names/kind").asText())
+                .put("description", description);
+    }
+
+    /// OLM makes the account, the bindings, and the roles of those who view and edit by itself.
+    private static JsonNode install(Manifests chart) {
+        ObjectNode install = YAML.createObjectNode().put("strategy", "deployment");
+        install.withArray("/spec/clusterPermissions")
+                .addObject()
+                .put("serviceAccountName", NAME)
+                .set("rules", chart.one("ClusterRole", NAME).path("rules"));
+        install.withArray("/spec/permissions")
+                .addObject()
+                .put("serviceAccountName", NAME)
+                .set("rules", chart.one("Role", NAME + "-leader").path("rules"));
+        install.withArray("/spec/deployments")
+                .addObject()
+                .put("name", NAME)
+                .set("spec", chart.one("Deployment", NAME).path("spec"));
+        return install;
+    }
+
+    private static JsonNode read(String file) throws IOException {
+        return YAML.readTree(new CommittedFile(file).text());
+    }
+}
