@@ -37,11 +37,11 @@ final class FakeKubelet implements AutoCloseable {
 
     private final KubernetesClient client;
     private final String namespace;
-    private final Path program;
     private final Path folder;
     private final PodAddresses addresses = new PodAddresses();
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
     private final Thread thread;
+    private volatile Path program;
     private volatile boolean isClosed;
 
     /// @param program the data node
@@ -52,6 +52,11 @@ final class FakeKubelet implements AutoCloseable {
         this.program = program;
         this.folder = folder;
         this.thread = Thread.ofPlatform().name("kubelet").start(this::run);
+    }
+
+    /// Another release of the data node, for the processes that are still to come.
+    void startsFromNowOn(Path other) {
+        program = other;
     }
 
     /// Ends a pod's process as a crash would.

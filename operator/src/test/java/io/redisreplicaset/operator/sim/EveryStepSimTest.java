@@ -58,7 +58,8 @@ final class EveryStepSimTest {
             finish(at, undertaking);
             takeAWrite(at, undertaking);
         } catch (AssertionError | RuntimeException broken) {
-            throw new AssertionError("after deed " + deed + "\n" + at.sim().trace().tail(), broken);
+            throw new AssertionError(
+                    "after deed " + deed + "\n" + at.sim().trace().tail(), broken);
         }
     }
 

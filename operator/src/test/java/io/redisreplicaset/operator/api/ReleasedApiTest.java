@@ -1,0 +1,109 @@
+package io.redisreplicaset.operator.api;
+
+import static io.redisreplicaset.operator.api.SpecYaml.tree;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.Recording;
+import io.redisreplicaset.operator.desired.PodRevision;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What a release took from its users is still taken, and means the same. Fields and values may be added.
+final class ReleasedApiTest {
+    private static final String FIELDS = "fields.tsv";
+    private static final String SPECS = "specs.tsv";
+
+    @TestFactory
+    Stream<DynamicTest> no_field_of_a_release_is_gone_or_narrower() throws IOException {
+        Map<String, JsonNode> today = new TreeMap<>();
+        documents("crds", "*.redisreplicaset.io.yaml").forEach(crd -> today.putAll(SchemaFields.of(crd)));
+        Recording.offer(
+                FIELDS,
+                today.entrySet().stream()
+                        .map(field -> field.getKey() + "\t" + field.getValue())
+                        .toList());
+
+        return Recording.each(release -> {
+            for (String line : release.lines(FIELDS)) {
+                String[] field = line.split("\t", 2);
+                assertThat(today.keySet()).contains(field[0]);
+                JsonNode now = today.get(field[0]);
+                assertThat(SchemaFields.narrowed(tree(field[1]), now))
+                        .as("%s was %s, and is %s", field[0], field[1], now)
+                        .isEmpty();
+            }
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> each_spec_of_a_release_is_accepted_and_needs_no_new_pod() throws IOException {
+        Recording.offer(SPECS, specs().map(spec -> revision(spec) + "\t" + spec).toList());
+
+        return Recording.each(release -> {
+            for (String line : release.lines(SPECS)) {
+                String[] then = line.split("\t", 2);
+                assertThat(SpecRules.problems(SpecYaml.set("cache", then[1]), null))
+                        .as(then[1])
+                        .isEmpty();
+                assertThat(revision(then[1])).as("the revision of %s", then[1]).isEqualTo(then[0]);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {type: integer}      | {type: string}     | type
+            {default: 3}         | {default: 5}       | default
+            {maximum: 9}         | {maximum: 7}       | maximum
+            {}                   | {maxLength: 7}     | maxLength
+            {minimum: 0}         | {minimum: 1}       | minimum
+            {enum: [A, B]}       | {enum: [A, C]}     | enum
+            {}                   | {required: [size]} | required
+            """)
+    void narrowing_is_noticed(String then, String now, String keyword) {
+        assertThat(SchemaFields.narrowed(tree(then), tree(now))).containsExactly(keyword);
+    }
+
+    private static String revision(String spec) {
+        return PodRevision.of(SpecYaml.spec(spec), "image");
+    }
+
+    /// The samples, and all that the tests of the rules hold to be valid.
+    private static Stream<String> specs() throws IOException {
+        Stream<JsonNode> samples = documents("config/samples", "*.yaml").stream()
+                .filter(sample -> sample.path("kind").asText().equals("RedisReplicaSet"));
+        JsonNode valid = tree(new CommittedFile("operator/src/test/resources/specs/valid.yaml").text());
+        return Stream.concat(samples, valid.valueStream())
+                .filter(each -> each.hasNonNull("spec"))
+                .map(each -> each.path("spec").toString())
+                .distinct()
+                .sorted();
+    }
+
+    private static List<JsonNode> documents(String folder, String glob) throws IOException {
+        List<JsonNode> documents = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(new CommittedFile(folder).path(), glob)) {
+            for (Path file : files) {
+                documents.addAll(new YAMLMapper()
+                        .readerFor(JsonNode.class)
+                        .<JsonNode>readValues(file.toFile())
+                        .readAll());
+            }
+        }
+        return documents;
+    }
+}

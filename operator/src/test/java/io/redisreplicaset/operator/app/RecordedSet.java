@@ -1,0 +1,90 @@
+package io.redisreplicaset.operator.app;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redisreplicaset.operator.Recording;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.SetIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A set as a release left it: the resource with its status, its Secrets, claims and pods, and what is on its volumes.
+record RecordedSet(Recording recording) {
+    private static final YAMLMapper YAML = new YAMLMapper();
+    private static final String OBJECTS = "objects.yaml";
+    private static final String VOLUMES = "volumes";
+
+    /// What [FakeKubelet] keeps beside a node's own files.
+    private static final Set<String> NOT_ON_THE_VOLUME = Set.of("log", "internal", "password", "profile", "copy");
+
+    /// @param disks of nodes that have ended
+    void keep(KubernetesClient client, String namespace, Path disks) throws IOException {
+        List<HasMetadata> objects = new ArrayList<>();
+        objects.addAll(client.resources(RedisReplicaSet.class)
+                .inNamespace(namespace)
+                .list()
+                .getItems());
+        objects.addAll(client.secrets().inNamespace(namespace).list().getItems());
+        objects.addAll(
+                client.persistentVolumeClaims().inNamespace(namespace).list().getItems());
+        objects.addAll(client.pods().inNamespace(namespace).list().getItems());
+        JsonNode trees = YAML.readTree(client.getKubernetesSerialization().asJson(objects));
+        for (JsonNode tree : trees) {
+            ((ObjectNode) tree.path("metadata"))
+                    .remove(List.of("namespace", "resourceVersion", "managedFields", "creationTimestamp"));
+        }
+        YAML.writeValue(
+                Files.createDirectories(recording.folder()).resolve(OBJECTS).toFile(), trees);
+        copy(disks, recording.folder().resolve(VOLUMES));
+    }
+
+    /// Puts it into a namespace, as it was written: today's classes do not see it on the way.
+    void restore(KubernetesClient client, String namespace, Path disks) throws IOException {
+        copy(recording.folder().resolve(VOLUMES), disks);
+        List<JsonNode> trees = YAML.readTree(recording.folder().resolve(OBJECTS).toFile())
+                .valueStream()
+                .toList();
+        ObjectNode set = (ObjectNode) trees.getFirst();
+        // The API server gives it another UID, and the disks remember the old one.
+        set.withObject("/metadata/annotations").set(SetIdentity.ANNOTATION, set.at("/metadata/uid"));
+        GenericKubernetesResource made = resource(client, namespace, set).create();
+        set.withObject("/metadata").put("resourceVersion", made.getMetadata().getResourceVersion());
+        resource(client, namespace, set).updateStatus();
+        for (JsonNode child : trees.subList(1, trees.size())) {
+            child.at("/metadata/ownerReferences")
+                    .forEach(owner ->
+                            ((ObjectNode) owner).put("uid", made.getMetadata().getUid()));
+            resource(client, namespace, child).create();
+        }
+    }
+
+    private static Resource<GenericKubernetesResource> resource(
+            KubernetesClient client, String namespace, JsonNode tree) {
+        GenericKubernetesResource object = YAML.convertValue(tree, GenericKubernetesResource.class);
+        object.getMetadata().setUid(null);
+        object.getMetadata().setNamespace(namespace);
+        return client.resource(object);
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (!NOT_ON_THE_VOLUME.contains(file.getFileName().toString())) {
+                    Path target = to.resolve(from.relativize(file));
+                    Files.createDirectories(target.getParent());
+                    Files.copy(file, target);
+                }
+            }
+        }
+    }
+}
