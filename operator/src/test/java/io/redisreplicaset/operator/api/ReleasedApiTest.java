@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -40,8 +41,7 @@ final class ReleasedApiTest {
         return Recording.each(release -> {
             for (String line : release.lines(FIELDS)) {
                 String[] field = line.split("\t", 2);
-                assertThat(today.keySet()).contains(field[0]);
-                JsonNode now = today.get(field[0]);
+                JsonNode now = Objects.requireNonNull(today.get(field[0]), field[0] + " is gone");
                 assertThat(SchemaFields.narrowed(tree(field[1]), now))
                         .as("%s was %s, and is %s", field[0], field[1], now)
                         .isEmpty();

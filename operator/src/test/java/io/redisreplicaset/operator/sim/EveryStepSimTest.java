@@ -13,14 +13,20 @@ import org.junit.jupiter.api.TestFactory;
 /// Every [Mishap] after every deed of every [Undertaking], while a client writes. A run is the same each time, so
 /// "after the n-th deed" names a place, and all places are visited. No rule may break, and the set must get where it
 /// was going with nobody's help.
+///
+/// All of it takes half a minute: `-Dsim.stride=1`, as `make release` runs it. Else the kill comes after every deed,
+/// and each other mishap after every fifth.
 final class EveryStepSimTest {
+    private static final int STRIDE = Integer.getInteger("sim.stride", 5);
+
     @TestFactory
     Stream<DynamicTest> whatever_befalls_the_operator_after_whichever_deed_the_work_is_finished() {
         return Stream.of(Undertaking.values()).flatMap(undertaking -> {
             int deeds = deedsOf(undertaking);
             return Stream.of(Mishap.values())
                     .map(mishap -> dynamicTest(undertaking + ", " + deeds + " deeds: " + mishap, () -> {
-                        for (int deed = 1; deed <= deeds; deed++) {
+                        int stride = mishap == Mishap.IS_KILLED ? 1 : Math.min(STRIDE, deeds);
+                        for (int deed = 1; deed <= deeds; deed += stride) {
                             interrupt(undertaking, deed, mishap);
                         }
                     }));
