@@ -3,9 +3,12 @@ package io.redisreplicaset.operator.app;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
+import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 /// The way to the API server: that of the pod, else of the kubeconfig.
@@ -19,24 +22,39 @@ final class ClusterClient {
     private ClusterClient() {}
 
     static KubernetesClient open() {
-        return new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder()
-                        .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
-                        .withConnectionTimeout(REQUEST_TIMEOUT_MILLIS)
-                        .withRequestRetryBackoffLimit(REQUEST_RETRIES)
-                        .build())
-                .withKubernetesSerialization(serialization())
+        return open(impatient(new ConfigBuilder().build()));
+    }
+
+    /// As the client's own builder does it, which has no place for something around the HTTP client.
+    static KubernetesClient open(Config config) {
+        return new KubernetesClientImpl(
+                new RequestLanes(HttpClientUtils.getHttpClientFactory()
+                        .newBuilder(config)
+                        .build()),
+                config,
+                KubernetesClientImpl.DEFAULT_EXECUTOR_SUPPLIER,
+                serialization());
+    }
+
+    static Config impatient(Config found) {
+        return new ConfigBuilder(found)
+                .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
+                .withConnectionTimeout(REQUEST_TIMEOUT_MILLIS)
+                .withRequestRetryBackoffLimit(REQUEST_RETRIES)
                 .build();
     }
 
     /// Reads no managed fields: nobody here asks who wrote what, and they are half of every object in a cache.
     static KubernetesSerialization serialization() {
-        return new KubernetesSerialization(
+        KubernetesSerialization serialization = new KubernetesSerialization(
                 JsonMapper.builder()
                         .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
                         .build(),
                 // Else the first unknown kind would load the classes of every kind there is: 40 MB.
                 false);
+        // By this a watch is told that it has expired. Unread, it would ask for the same version for ever.
+        serialization.registerKubernetesResource(Status.class);
+        return serialization;
     }
 
     @JsonIgnoreProperties("managedFields")

@@ -1,0 +1,111 @@
+package io.redisreplicaset.operator.app;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/// One client's way to the API server, which can be cut. Afterwards its watch of the sets has expired, as watches of a
+/// busy cluster do in minutes: it asks for a version from before the CRD, until the client lists anew. (Of the other
+/// kinds a young API server has forgotten nothing.)
+@NullMarked
+final class ApiPath implements Interceptor, AutoCloseable {
+    private final Config real;
+    private final ServerSocket entrance = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasExpired;
+    private volatile boolean isCut;
+
+    ApiPath(Config real) throws IOException {
+        this.real = real;
+        Thread.ofVirtual().start(this::accept);
+    }
+
+    KubernetesClient client() {
+        return new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(ClusterClient.impatient(real))
+                        .withMasterUrl("https://127.0.0.1:" + entrance.getLocalPort())
+                        .build())
+                .withKubernetesSerialization(ClusterClient.serialization())
+                .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("expiry", this))
+                .build();
+    }
+
+    synchronized void cut() throws IOException {
+        isCut = true;
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+        sockets.clear();
+    }
+
+    void mend() {
+        hasExpired = true;
+        isCut = false;
+    }
+
+    /// From [#mend] until the sets are listed.
+    boolean hasExpired() {
+        return hasExpired;
+    }
+
+    @Override
+    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+        if (hasExpired && request.uri().getPath().endsWith("/redisreplicasets")) {
+            String uri = request.uri().toString();
+            hasExpired = uri.contains("watch=true");
+            if (hasExpired) {
+                builder.uri(URI.create(uri.replaceFirst("resourceVersion=\\d+", "resourceVersion=1")));
+            }
+        }
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                lead(entrance.accept());
+            }
+        } catch (IOException closed) {
+            // The test is over.
+        }
+    }
+
+    private synchronized void lead(Socket caller) throws IOException {
+        if (isCut) {
+            caller.close();
+            return;
+        }
+        Socket server = new Socket(
+                entrance.getInetAddress(), URI.create(real.getMasterUrl()).getPort());
+        sockets.addAll(Set.of(caller, server));
+        Thread.ofVirtual().start(() -> pump(caller, server));
+        Thread.ofVirtual().start(() -> pump(server, caller));
+    }
+
+    private static void pump(Socket from, Socket to) {
+        try (from;
+                to) {
+            to.setTcpNoDelay(true);
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException ended) {
+            // Both sides see that it is closed.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        entrance.close();
+        cut();
+    }
+}
