@@ -3,5 +3,6 @@ kind: Kustomization
 resources:
   - service-account.yaml
   - operator.yaml
+  - hosts.yaml
   - leader.yaml
   - aggregate.yaml

@@ -166,8 +166,8 @@ public final class SetCoordinator implements AutoCloseable {
         var nodes = runtime.nodes();
         links.keep(nodes);
         Instant now = clock.instant();
-        ClusterView view = new ClusterView(
-                record, setView.look(nodes, runtime.masterEndpoint(), record, now), runtime.intent(), now);
+        ObservedSet observed = setView.look(nodes, runtime.masterEndpoint(), record, now);
+        ClusterView view = new ClusterView(record, observed.on(runtime.hosts()), runtime.intent(), now);
         lastView = view;
         tellHappenings(view);
         return view;

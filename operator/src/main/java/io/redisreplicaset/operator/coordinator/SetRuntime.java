@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.Hosts;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -42,6 +43,11 @@ public interface SetRuntime {
 
     /// The nodes that exist. What this runtime has just done itself is in it already.
     List<RuntimeNode> nodes();
+
+    /// The machines under them. Never blocks.
+    default Hosts hosts() {
+        return Hosts.UNKNOWN;
+    }
 
     /// Replaces the record, if its version is still `expectedVersion`.
     ///

@@ -16,6 +16,7 @@ record Cluster(
         SetPods pods,
         NodeClaims claims,
         MasterSlices slices,
+        HostEvents hosts,
         SetEvents events,
         OperatorMetrics metrics,
         InstantSource steadyClock,

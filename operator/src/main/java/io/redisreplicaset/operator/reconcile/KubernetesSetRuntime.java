@@ -25,6 +25,7 @@ import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.Hosts;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -46,6 +47,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final Cluster cluster;
     private final SetStore store;
     private final VolumeCare volumes;
+    private final SetHosts hosts;
     private final TlsCare tls;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
@@ -62,6 +64,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
+        this.hosts = new SetHosts(cluster.hosts()::named);
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.secrets = secrets;
@@ -146,6 +149,11 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public List<RuntimeNode> nodes() {
         return cluster.pods().of(wanted).stream().map(PodNodes::node).toList();
+    }
+
+    @Override
+    public Hosts hosts() {
+        return hosts.under(cluster.pods().of(wanted));
     }
 
     @Override

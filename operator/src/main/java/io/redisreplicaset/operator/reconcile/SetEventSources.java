@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// What the operator watches besides the sets themselves: only objects with its own label, a kind each. They wake, and
 /// they are the cache that is looked at.
@@ -33,6 +34,7 @@ final class SetEventSources {
     private static final String OWN_SLICES = SELECTOR + "," + MasterSlice.WRITER_LABEL + "=" + Labels.OPERATOR;
 
     final PodEvents pods;
+    final HostEvents hosts;
     final InformerEventSource<Service, RedisReplicaSet> services;
     final InformerEventSource<ServiceAccount, RedisReplicaSet> accounts;
     final InformerEventSource<PodDisruptionBudget, RedisReplicaSet> budgets;
@@ -43,9 +45,10 @@ final class SetEventSources {
     /// Fed by the watches on the data nodes.
     final SimpleInboundEventSource<RedisReplicaSet> nodes = new SimpleInboundEventSource<>("data-nodes");
 
-    /// @param podNews told of each change of a pod
+    /// @param podNews told of each change of a pod, or of its host
     SetEventSources(EventSourceContext<RedisReplicaSet> context, PodOverlay overlay, Consumer<ResourceID> podNews) {
         pods = new PodEvents(configuration(Pod.class, "pods"), context, overlay, podNews);
+        hosts = new HostEvents(context.getClient(), host -> setsOn(host).forEach(podNews));
         services = new InformerEventSource<>(configuration(Service.class, "services"), context);
         accounts = new InformerEventSource<>(configuration(ServiceAccount.class, "service-accounts"), context);
         budgets = new InformerEventSource<>(configuration(PodDisruptionBudget.class, "disruption-budgets"), context);
@@ -54,8 +57,17 @@ final class SetEventSources {
         slices = new InformerEventSource<>(configuration(EndpointSlice.class, "endpoint-slices", OWN_SLICES), context);
     }
 
+    private Stream<ResourceID> setsOn(String host) {
+        // Before the pods are watched no set was looked at, and each will be.
+        return pods.isRunning()
+                ? pods.list(pod -> host.equals(pod.getSpec().getNodeName()))
+                        .flatMap(pod -> setOf(pod).stream())
+                        .distinct()
+                : Stream.empty();
+    }
+
     List<EventSource<?, RedisReplicaSet>> all() {
-        return List.of(pods, services, accounts, budgets, policies, claims, slices, nodes);
+        return List.of(pods, hosts, services, accounts, budgets, policies, claims, slices, nodes);
     }
 
     private static <T extends HasMetadata> InformerEventSourceConfiguration<T> configuration(

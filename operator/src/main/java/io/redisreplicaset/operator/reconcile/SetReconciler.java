@@ -90,7 +90,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         NodeClaims claims = new NodeClaims(client, sources, events, metrics);
         MasterSlices slices = new MasterSlices(client, sources.slices, metrics);
         Cluster cluster = new Cluster(
-                client, pods, claims, slices, events, metrics, steadyClock, wallClock, dataNodeImage, coordinator);
+                client, pods, claims, slices, sources.hosts, events, metrics, steadyClock, wallClock, dataNodeImage, coordinator);
         parts = new Parts(
                 cluster, sources, new ChildObjects(client, sources, metrics), new PodCare(pods, events, wallClock));
         return sources.all();

@@ -7,16 +7,25 @@ import java.util.Optional;
 /// All nodes of a set that exist, in the order of their ordinals.
 ///
 /// @param endpoint empty in a runtime where clients follow the label of the master by themselves
-public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint) {
+public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint, Hosts hosts) {
     public ObservedSet {
         nodes = nodes.stream()
                 .sorted(Comparator.comparingInt(node -> SetIntent.ordinalOf(node.name())))
                 .toList();
     }
 
+    /// Of machines of which nothing is known.
+    public ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> endpoint) {
+        this(nodes, endpoint, Hosts.UNKNOWN);
+    }
+
     /// Of a runtime where clients follow the label.
     public ObservedSet(List<ObservedNode> nodes) {
         this(nodes, Optional.empty());
+    }
+
+    public ObservedSet on(Hosts known) {
+        return new ObservedSet(nodes, endpoint, known);
     }
 
     public Optional<ObservedNode> node(String name) {

@@ -194,7 +194,7 @@ public final class TopologyPlanner {
                         node.name() + " promised a later epoch than the master's"));
     }
 
-    /// A master that is about to end, or whose disk takes no writes, or that the user wants elsewhere.
+    /// A master that is about to end, or whose host is, or whose disk takes no writes, or that the user wants elsewhere.
     private static Optional<Wish> relief(ClusterView view, ObservedNode master) {
         boolean isLeaving = master.deleting()
                 || view.fresh(master).filter(NodeStatus::shuttingDown).isPresent();
@@ -209,13 +209,18 @@ public final class TopologyPlanner {
                         .isPresent()) {
             return Optional.of(new Wish.Switchover(Optional.empty(), master.name() + " is named in fenced-nodes"));
         }
-        Optional<Wish> fromBadDisk = reliefFromBadDisk(view, master);
-        if (fromBadDisk.isPresent()) {
-            return fromBadDisk;
-        }
+        return reliefFromBadDisk(view, master)
+                .or(() -> reliefFromLeavingHost(view, master))
+                .or(() -> askedFor(view, master));
+    }
+
+    private static Optional<Wish> askedFor(ClusterView view, ObservedNode master) {
+        Hosts hosts = view.observed().hosts();
         return view.intent()
                 .switchoverTo()
                 .filter(name -> !name.equals(master.name()))
+                // From a host that is about to go it would be relieved at once, too.
+                .filter(name -> !hosts.isLeaving(name) || hosts.isLeaving(master.name()))
                 // Where the disk is full the master would be relieved at once, and asked for again.
                 .filter(name ->
                         view.fresh(name).filter(NodeStatus::hasHealthyDisk).isPresent())
@@ -242,6 +247,23 @@ public final class TopologyPlanner {
                         Optional.empty(),
                         "the disk of " + master.name() + " fails: "
                                 + status.disk().error()));
+    }
+
+    /// A cordon or a taint comes seconds to minutes before the end of the pod, and a reclaimed machine may not wait for
+    /// a signal to be handled. An updated master never hands back to an outdated node: the update would undo that.
+    private static Optional<Wish> reliefFromLeavingHost(ClusterView view, ObservedNode master) {
+        Hosts hosts = view.observed().hosts();
+        String revision = view.intent().revision();
+        return SwitchoverTargets.best(view)
+                .filter(target -> hosts.isLeaving(master.name()) && !hosts.isLeaving(target.name()))
+                .filter(target ->
+                        view.fresh(target).filter(NodeStatus::hasHealthyDisk).isPresent())
+                .flatMap(view.observed()::disk)
+                .filter(target ->
+                        target.revision().equals(revision) || !master.revision().equals(revision))
+                .map(_ -> new Wish.Switchover(
+                        Optional.empty(),
+                        "the host of " + master.name() + " is about to go: " + hosts.leaving().get(master.name())));
     }
 
     private static Optional<Wish> scaledAwayMaster(ClusterView view, ObservedNode master) {

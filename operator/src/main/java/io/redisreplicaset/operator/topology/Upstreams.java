@@ -4,8 +4,11 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.TopologyType;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Whom each node should replicate from.
 ///
@@ -17,9 +20,9 @@ import java.util.Optional;
 ///           └──► 2 ─► 5, 6                            └──► 2 ─► 5, 6
 /// ```
 ///
-/// The master has place 0, and the others fill the levels in the order of their ordinals; a chain is a tree with a
-/// fan-out of one. A node that cannot pass the stream on keeps its place and is left out: those below it follow the
-/// nearest above it that can. That node holds all that they hold, so they resume; a sibling might be behind them.
+/// [TreeLayout] gives each node its place; a chain is a tree with a fan-out of one. A node that cannot pass the stream
+/// on keeps its place and is left out: those below it follow the nearest above it that can. That node holds all that
+/// they hold, so they resume; a sibling might be behind them.
 ///
 /// To pass on, a node must be synced and stable; but whoever already follows a reachable replica stays with it while
 /// that one is catching up, so a link that breaks high up moves one node, and not all below it twice.
@@ -35,19 +38,28 @@ final class Upstreams {
     /// Node name to the node that it should follow, for all but the master.
     Map<String, ObservedNode> byName() {
         Map<String, ObservedNode> upstreams = new LinkedHashMap<>();
+        TreeLayout layout = layout();
         for (ObservedNode node : view.observed().nodes()) {
             if (!node.name().equals(master.name())) {
-                upstreams.put(
-                        node.name(),
-                        switch (view.intent().topology()) {
-                            case STAR -> master;
-                            case CHAIN -> nearestThatPassesOn(node, 1);
-                            case TREE ->
-                                nearestThatPassesOn(node, view.intent().upkeep().maxFanOut());
-                        });
+                upstreams.put(node.name(), nearestThatPassesOn(node, layout));
             }
         }
         return upstreams;
+    }
+
+    private TreeLayout layout() {
+        int lastOrdinal = SetIntent.ordinalOf(view.observed().nodes().getLast().name());
+        List<String> replicas = IntStream.range(0, Math.max(view.intent().replicas(), lastOrdinal + 1))
+                .mapToObj(view.intent()::name)
+                .filter(name -> !name.equals(master.name()))
+                .toList();
+        return switch (view.intent().topology()) {
+            case STAR -> new TreeLayout(master.name(), replicas, replicas.size(), Hosts.UNKNOWN);
+            case CHAIN -> new TreeLayout(master.name(), replicas, 1, Hosts.UNKNOWN);
+            case TREE ->
+                new TreeLayout(
+                        master.name(), replicas, view.intent().upkeep().maxFanOut(), view.observed().hosts());
+        };
     }
 
     /// A node becomes stable by the passing of time alone, of which no event tells.
@@ -63,20 +75,12 @@ final class Upstreams {
                 .map(at -> new Action.WaitUntil(at, "waiting for a node to be stable"));
     }
 
-    private ObservedNode nearestThatPassesOn(ObservedNode node, int fanOut) {
-        int masterOrdinal = SetIntent.ordinalOf(master.name());
-        int ordinal = SetIntent.ordinalOf(node.name());
-        int place = ordinal < masterOrdinal ? ordinal + 1 : ordinal;
-        for (int above = (place - 1) / fanOut; above > 0; above = (above - 1) / fanOut) {
-            String name = view.intent().name(above <= masterOrdinal ? above - 1 : above);
-            Optional<ObservedNode> upstream = view.observed()
-                    .node(name)
-                    .filter(candidate -> isInService(candidate) && passesOnTo(candidate, node));
-            if (upstream.isPresent()) {
-                return upstream.get();
-            }
-        }
-        return master;
+    private ObservedNode nearestThatPassesOn(ObservedNode node, TreeLayout layout) {
+        return Stream.iterate(layout.above(node.name()), Optional::isPresent, above -> above.flatMap(layout::above))
+                .flatMap(above -> above.flatMap(view.observed()::node).stream())
+                .filter(candidate -> isInService(candidate) && passesOnTo(candidate, node))
+                .findFirst()
+                .orElse(master);
     }
 
     private boolean isInService(ObservedNode node) {

@@ -4,6 +4,7 @@
 /// |---|---|
 /// | [ClusterView] | all that a decision rests on, at one moment |
 /// | [ObservedSet], [ObservedNode] | the nodes that exist; one of them |
+/// | [Hosts] | the zones of the machines under them, and which are about to go |
 /// | [Fact] | something about a node, with its age: unknown is not absent |
 /// | [NodeStatus], [DiskSpace] | what a node says of itself; how full its disk is |
 /// | [PeerReport], [Refusal] | what it last heard from another one; the last command that it refused |
@@ -23,6 +24,7 @@
 /// |---|---|
 /// | [TopologyPlanner], [Plan] | nodes to make and to end, labels, peers; what it found |
 /// | `Upstreams`, `VoterPlan` | whom each replica follows; which change of voters comes next |
+/// | `TreeLayout` | the place of each node in a tree, zone by zone |
 /// | `FirstNode`, `RollingUpdate` | one node tries the user's configuration first; nodes are replaced one by one |
 /// | [SwitchoverTargets] | who could take over in a planned way |
 /// | [Action] | the one vocabulary that both runtimes carry out |

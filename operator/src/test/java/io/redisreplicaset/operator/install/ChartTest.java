@@ -57,6 +57,8 @@ final class ChartTest {
                         "ClusterRole/" + NAME,
                         "ClusterRole/" + NAME + "-view",
                         "ClusterRole/" + NAME + "-edit",
+                        "ClusterRole/" + NAME + "-hosts",
+                        "ClusterRoleBinding/" + NAME + "-hosts",
                         "ClusterRoleBinding/" + NAME,
                         "Role/" + NAME + "-leader",
                         "RoleBinding/" + NAME + "-leader",

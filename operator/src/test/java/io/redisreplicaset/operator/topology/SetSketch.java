@@ -40,6 +40,7 @@ public final class SetSketch {
     public UpdatePace pace = UpdatePace.DEFAULT;
     public Set<String> fenced = Set.of();
     public boolean hibernated;
+    public Hosts hosts = Hosts.UNKNOWN;
     public SetRecord record = SetRecord.initial("v1");
     public Instant now = NOW;
     private final List<NodeSketch> nodes = new ArrayList<>();
@@ -207,7 +208,7 @@ public final class SetSketch {
 
     public ClusterView view() {
         ObservedSet observed =
-                new ObservedSet(nodes.stream().map(NodeSketch::observed).toList(), endpoint);
+                new ObservedSet(nodes.stream().map(NodeSketch::observed).toList(), endpoint, hosts);
         return new ClusterView(record, observed, intent(), now);
     }
 }

@@ -1,0 +1,115 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.failure.PlainReason;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Watches the cluster's nodes and keeps a [Host] of each.
+///
+/// It is none of the framework's informers, which end the process when they fail: an operator that is confined to
+/// namespaces may not read nodes, and works without.
+final class HostEvents extends AbstractEventSource<Node, RedisReplicaSet> {
+    private static final Logger LOG = LoggerFactory.getLogger(HostEvents.class);
+
+    /// Without the zones a tree would be laid out twice; but a failover may be waiting.
+    private static final Duration FIRST_LIST = Duration.ofSeconds(3);
+
+    /// A node is tens of kilobytes, and a cluster may have thousands.
+    private static final long NODES_A_PAGE = 50;
+
+    private final KubernetesClient client;
+    private final Consumer<String> changed;
+    private final Map<String, Host> hosts = new ConcurrentHashMap<>();
+    private volatile @Nullable SharedIndexInformer<Node> informer;
+
+    /// @param changed told the name of a host that is not what it was
+    HostEvents(KubernetesClient client, Consumer<String> changed) {
+        super(Node.class, "hosts");
+        this.client = client;
+        this.changed = changed;
+    }
+
+    Optional<Host> named(String name) {
+        return Optional.ofNullable(hosts.get(name));
+    }
+
+    /// No host belongs to a set.
+    @Override
+    public Set<Node> getSecondaryResources(RedisReplicaSet set) {
+        return Set.of();
+    }
+
+    @Override
+    public void start() {
+        super.start();
+        SharedIndexInformer<Node> fresh = client.nodes()
+                .withLimit(NODES_A_PAGE)
+                .runnableInformer(0)
+                .itemStore(new ReducedStateItemStore<>(
+                        ReducedStateItemStore.NAME_KEY_STATE, Node.class, client.getKubernetesSerialization()))
+                .exceptionHandler((_, failure) -> !isForbidden(failure))
+                .addEventHandler(new Keeper());
+        informer = fresh;
+        try {
+            fresh.start().toCompletableFuture().get(FIRST_LIST.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException refused) {
+            LOG.info("zones, cordons and taints of hosts are not heeded: {}", PlainReason.of(refused));
+        } catch (TimeoutException late) {
+            LOG.warn("the hosts are not known after {} s: going on meanwhile", FIRST_LIST.toSeconds());
+        } catch (InterruptedException over) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isForbidden(@Nullable Throwable failure) {
+        return failure != null
+                && (failure instanceof KubernetesClientException refused
+                                && refused.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+                        || isForbidden(failure.getCause()));
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        Optional.ofNullable(informer).ifPresent(SharedIndexInformer::close);
+    }
+
+    private final class Keeper implements ResourceEventHandler<Node> {
+        @Override
+        public void onAdd(Node node) {
+            Host host = Host.of(node);
+            if (!host.equals(hosts.put(host.name(), host))) {
+                changed.accept(host.name());
+            }
+        }
+
+        @Override
+        public void onUpdate(Node before, Node after) {
+            onAdd(after);
+        }
+
+        @Override
+        public void onDelete(Node node, boolean isLastStateUnknown) {
+            hosts.remove(node.getMetadata().getName());
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.topology.Hosts;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The hosts under the pods of one set. Owned by the thread that reconciles the set.
+final class SetHosts {
+    private final Function<String, Optional<Host>> hostNamed;
+
+    /// A node keeps its last zone while it has no pod, or the whole tree would move at each step of an update.
+    private final Map<String, String> zones = new HashMap<>();
+
+    SetHosts(Function<String, Optional<Host>> hostNamed) {
+        this.hostNamed = hostNamed;
+    }
+
+    Hosts under(List<Pod> pods) {
+        Map<String, String> leaving = new HashMap<>();
+        for (Pod pod : pods) {
+            String node = pod.getMetadata().getName();
+            Optional<Host> host = Optional.ofNullable(pod.getSpec().getNodeName()).flatMap(hostNamed);
+            // A cluster may copy the label to the pod, where an operator without the right to read hosts finds it.
+            host.flatMap(Host::zone)
+                    .or(() -> Optional.ofNullable(pod.getMetadata().getLabels().get(Host.ZONE_LABEL)))
+                    .ifPresent(zone -> zones.put(node, zone));
+            host.flatMap(known -> known.whyLeaving(pod.getSpec().getTolerations()))
+                    .ifPresent(why -> leaving.put(node, why));
+        }
+        return new Hosts(zones, leaving);
+    }
+}

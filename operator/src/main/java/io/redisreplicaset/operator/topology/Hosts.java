@@ -1,0 +1,25 @@
+package io.redisreplicaset.operator.topology;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// What is known of the machines under the nodes. Nothing of it changes who may be elected.
+///
+/// @param zones by the name of a node, where its zone is known
+/// @param leaving by the name of a node whose machine is about to go: what says so, such as `host-1 is cordoned`
+public record Hosts(Map<String, String> zones, Map<String, String> leaving) {
+    public static final Hosts UNKNOWN = new Hosts(Map.of(), Map.of());
+
+    public Hosts {
+        zones = Map.copyOf(zones);
+        leaving = Map.copyOf(leaving);
+    }
+
+    Optional<String> zoneOf(String node) {
+        return Optional.ofNullable(zones.get(node));
+    }
+
+    boolean isLeaving(String node) {
+        return leaving.containsKey(node);
+    }
+}

@@ -1,0 +1,70 @@
+package io.redisreplicaset.operator.topology;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The place of each node in a tree when all are well. The stream enters each zone once.
+///
+/// ```
+///   one zone:  0 ─► 1 ─► 3, 4        zones a, b, c:  0a ─► 3a ─► 6a
+///              └──► 2 ─► 5, 6                        │      └──► 2c ─► 5c
+///                                                    └───► 1b ─► 4b
+/// ```
+///
+/// Level by level, each node first takes one replica of its own zone, so that a zone never runs out of places. Then it
+/// takes the first node of each zone that the stream has not reached, and then more of its own. Nodes whose zone is not
+/// known get what is left: a pod that waits for a host moves nobody.
+final class TreeLayout {
+    private final Hosts hosts;
+    private final List<String> unplaced;
+    private final Set<Optional<String>> reachedZones = new HashSet<>();
+    private final Map<String, String> parents = new HashMap<>();
+
+    /// @param replicas in the order of their ordinals
+    TreeLayout(String master, List<String> replicas, int fanOut, Hosts hosts) {
+        this.hosts = hosts;
+        this.unplaced = new ArrayList<>(replicas);
+        reachedZones.add(hosts.zoneOf(master));
+        Queue<String> waiting = new ArrayDeque<>(List.of(master));
+        while (!waiting.isEmpty()) {
+            String parent = waiting.remove();
+            for (int place = 0; place < fanOut; place++) {
+                nextBelow(parent, place).ifPresent(child -> {
+                    unplaced.remove(child);
+                    reachedZones.add(hosts.zoneOf(child));
+                    parents.put(child, parent);
+                    waiting.add(child);
+                });
+            }
+        }
+    }
+
+    /// Empty for the master.
+    Optional<String> above(String node) {
+        return Optional.ofNullable(parents.get(node));
+    }
+
+    private Optional<String> nextBelow(String parent, int place) {
+        Optional<String> zone = hosts.zoneOf(parent);
+        Optional<String> neighbour = first(other -> other.isPresent() && other.equals(zone));
+        Optional<String> firstOfAZone = first(other -> other.isPresent() && !reachedZones.contains(other));
+        return (place == 0 ? neighbour : firstOfAZone)
+                .or(() -> firstOfAZone)
+                .or(() -> neighbour)
+                .or(() -> first(Optional::isEmpty));
+    }
+
+    private Optional<String> first(Predicate<Optional<String>> hasZone) {
+        return unplaced.stream()
+                .filter(node -> hasZone.test(hosts.zoneOf(node)))
+                .findFirst();
+    }
+}
