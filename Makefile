@@ -98,6 +98,11 @@ torture: build ## Torment sets with faults under load for 15 minutes, and check 
 	@$(MVN) -q test-compile
 	@config/torture/run $(ARGS)
 
+.PHONY: tree-kills
+tree-kills: ## Kill the middle node of a tree of seven 30 times under a writer, and check that nobody syncs in full.
+	@JAVA_HOME=$$(config/jdk25) $(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+	  -Dit.test=LocalTreeIT -Dfailsafe.failIfNoSpecifiedTests=false -Dtree.rounds=30
+
 .PHONY: lint
 lint: ## Check formatting, comments and scripts; change nothing.
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q spotless:check

@@ -781,9 +781,9 @@ spec:
                 description: Who may connect to the nodes.
                 properties:
                   clientCidrs:
-                    description: "IPv4 ranges of further clients, as the pods see their addresses."
+                    description: "IP ranges of further clients, as the pods see their addresses."
                     items:
-                      maxLength: 18
+                      maxLength: 43
                       type: string
                     maxItems: 16
                     type: array
@@ -813,8 +813,8 @@ spec:
                   message: every entry is the name of a namespace
                   rule: "!has(self.clientNamespaces) || self.clientNamespaces.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'))"
                 - fieldPath: .clientCidrs
-                  message: every entry is an IPv4 range such as 10.0.0.0/8
-                  rule: "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('^((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])$'))"
+                  message: every entry is a range such as 10.0.0.0/8 or fd00::/8
+                  rule: "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
                 - fieldPath: .clientPodLabels
                   message: every key and value has the syntax of a label
                   rule: "!has(self.clientPodLabels) || self.clientPodLabels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.clientPodLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
@@ -853,6 +853,10 @@ spec:
                     default: false
                     description: Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and goes with the pod. Cannot be changed once the set exists.
                     type: boolean
+                  fromVolumeSnapshot:
+                    description: "A VolumeSnapshot of this namespace whose data a new set begins with. Without effect on a set that has begun, or that finds retained volumes."
+                    maxLength: 253
+                    type: string
                   reclaimPolicy:
                     default: Retain
                     description: "What becomes of a volume when its node or the set is deleted: Retain keeps it, Delete removes it."
@@ -872,6 +876,10 @@ spec:
                     description: "StorageClass of the volumes. Default: that of the cluster. Cannot be changed once the set exists."
                     maxLength: 253
                     minLength: 1
+                    type: string
+                  volumeSnapshotClassName:
+                    description: "VolumeSnapshotClass of the snapshots that the annotation redisreplicaset.io/volume-snapshot asks for. Default: that of the cluster."
+                    maxLength: 253
                     type: string
                 type: object
                 x-kubernetes-validations:
@@ -896,6 +904,12 @@ spec:
                 - fieldPath: .autoGrow.maxSize
                   message: maxSize is at least size
                   rule: '!has(self.autoGrow) || !has(self.size) || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0'
+                - fieldPath: .volumeSnapshotClassName
+                  message: "needs persistence.enabled, and is a DNS name in lower case"
+                  rule: "!has(self.volumeSnapshotClassName) || (self.enabled && self.volumeSnapshotClassName.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                - fieldPath: .fromVolumeSnapshot
+                  message: "needs persistence.enabled, and is a DNS name in lower case"
+                  rule: "!has(self.fromVolumeSnapshot) || (self.enabled && self.fromVolumeSnapshot.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
               podAnnotations:
                 additionalProperties:
                   maxLength: 4096
@@ -931,6 +945,83 @@ spec:
               podTemplate:
                 description: Further fields of the pods. A change is a rolling update.
                 properties:
+                  containers:
+                    description: "Containers beside the node, as in a pod. They may mount the volume password, and data to read. Without a securityContext they get the restricted one of the node."
+                    items:
+                      properties:
+                        image:
+                          description: What it runs.
+                          maxLength: 1024
+                          type: string
+                        name:
+                          description: Its name in the pod.
+                          maxLength: 253
+                          type: string
+                        ports:
+                          description: Where it listens.
+                          items:
+                            properties:
+                              containerPort:
+                                description: The number of the port.
+                                format: int32
+                                type: integer
+                            required:
+                            - containerPort
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        volumeMounts:
+                          description: The volumes that it sees.
+                          items:
+                            properties:
+                              mountPath:
+                                description: Where it is seen.
+                                maxLength: 1024
+                                type: string
+                              name:
+                                description: The name of the volume.
+                                maxLength: 253
+                                type: string
+                              readOnly:
+                                description: Whether writing is refused.
+                                type: boolean
+                            required:
+                            - mountPath
+                            - name
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - image
+                      - name
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  env:
+                    description: "Further variables of the node's container, as in a pod."
+                    items:
+                      properties:
+                        name:
+                          description: The name of the variable.
+                          maxLength: 253
+                          type: string
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   imagePullSecrets:
                     description: Names of the Secrets with which the image is pulled.
                     items:
@@ -939,6 +1030,66 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  initContainers:
+                    description: "Containers that run before the node, as in a pod, under the same rules. With restartPolicy Always they run beside it, and end after it."
+                    items:
+                      properties:
+                        image:
+                          description: What it runs.
+                          maxLength: 1024
+                          type: string
+                        name:
+                          description: Its name in the pod.
+                          maxLength: 253
+                          type: string
+                        ports:
+                          description: Where it listens.
+                          items:
+                            properties:
+                              containerPort:
+                                description: The number of the port.
+                                format: int32
+                                type: integer
+                            required:
+                            - containerPort
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        volumeMounts:
+                          description: The volumes that it sees.
+                          items:
+                            properties:
+                              mountPath:
+                                description: Where it is seen.
+                                maxLength: 1024
+                                type: string
+                              name:
+                                description: The name of the volume.
+                                maxLength: 253
+                                type: string
+                              readOnly:
+                                description: Whether writing is refused.
+                                type: boolean
+                            required:
+                            - mountPath
+                            - name
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 64
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - image
+                      - name
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                   priorityClassName:
                     description: PriorityClass of the pods.
                     maxLength: 253
@@ -951,6 +1102,46 @@ spec:
                     description: The scheduler that places the pods.
                     maxLength: 253
                     type: string
+                  volumeMounts:
+                    description: Where the node's container mounts those volumes.
+                    items:
+                      properties:
+                        mountPath:
+                          description: Where it is seen.
+                          maxLength: 1024
+                          type: string
+                        name:
+                          description: The name of the volume.
+                          maxLength: 253
+                          type: string
+                        readOnly:
+                          description: Whether writing is refused.
+                          type: boolean
+                      required:
+                      - mountPath
+                      - name
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  volumes:
+                    description: "Further volumes, as in a pod."
+                    items:
+                      properties:
+                        name:
+                          description: Its name in the pod.
+                          maxLength: 253
+                          type: string
+                      required:
+                      - name
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .priorityClassName
@@ -965,6 +1156,27 @@ spec:
                 - fieldPath: .imagePullSecrets
                   message: every entry is the name of a Secret
                   rule: "!has(self.imagePullSecrets) || self.imagePullSecrets.all(n, n.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$'))"
+                - fieldPath: .containers
+                  message: "none is called node or has one of the ports 6378, 6379, 9121 and 26379"
+                  rule: "!has(self.containers) || self.containers.all(c, c.name != 'node' && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379]))))"
+                - fieldPath: .containers
+                  message: "none mounts the volumes internal, profile, tls or tmp, or writes to data"
+                  rule: "!has(self.containers) || self.containers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in ['internal', 'profile', 'tls', 'tmp']) && (m.name != 'data' || (has(m.readOnly) && m.readOnly))))"
+                - fieldPath: .initContainers
+                  message: "none is called node or has one of the ports 6378, 6379, 9121 and 26379"
+                  rule: "!has(self.initContainers) || self.initContainers.all(c, c.name != 'node' && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379]))))"
+                - fieldPath: .initContainers
+                  message: "none mounts the volumes internal, profile, tls or tmp, or writes to data"
+                  rule: "!has(self.initContainers) || self.initContainers.all(c, !has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in ['internal', 'profile', 'tls', 'tmp']) && (m.name != 'data' || (has(m.readOnly) && m.readOnly))))"
+                - fieldPath: .volumes
+                  message: "data, password, internal, profile, tls and tmp belong to the operator"
+                  rule: "!has(self.volumes) || self.volumes.all(v, !(v.name in ['data', 'password', 'internal', 'profile', 'tls', 'tmp']))"
+                - fieldPath: .env
+                  message: JDK_JAVA_OPTIONS and names that start with RRS_NODE_ belong to the operator
+                  rule: "!has(self.env) || self.env.all(v, !v.name.matches('^(RRS_NODE_|JDK_JAVA_OPTIONS$)'))"
+                - fieldPath: .volumeMounts
+                  message: "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*"
+                  rule: "!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name) && !m.mountPath.matches('^/*((data|tmp)(/|$)|etc/*$|etc/+rrs|$)'))"
               replicas:
                 default: 3
                 description: "Number of data nodes, the master included. `kubectl scale` changes it."
@@ -1010,6 +1222,41 @@ spec:
                     description: "Annotations of both Services, such as those that a load balancer reads."
                     maxProperties: 32
                     type: object
+                  announcedHost:
+                    description: "The name under which clients outside of the cluster reach the master, for the Secret <set>-connection. Default: the address that the load balancer was given."
+                    maxLength: 253
+                    type: string
+                  ipFamilies:
+                    description: "The IP families of all Services of the set. Kubernetes does not change the first one of a Service that exists. Default: those of the cluster."
+                    items:
+                      enum:
+                      - IPv4
+                      - IPv6
+                      type: string
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  ipFamilyPolicy:
+                    description: "Whether all Services of the set have addresses of both IP families. Default: SingleStack."
+                    enum:
+                    - PreferDualStack
+                    - RequireDualStack
+                    - SingleStack
+                    type: string
+                  loadBalancerSourceRanges:
+                    description: "The ranges of clients that the load balancers admit. Default: all."
+                    items:
+                      maxLength: 43
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  nodePort:
+                    description: "The port on the hosts that leads to the master. Default: one that the cluster chooses."
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
                   trafficDistribution:
                     description: "PreferClose: <set>-ro leads to replicas in the client's own zone where there are any. Needs Kubernetes 1.31."
                     enum:
@@ -1028,6 +1275,18 @@ spec:
                 - fieldPath: .annotations
                   message: "every key has the syntax of an annotation's, and none belongs to the operator"
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                - fieldPath: .ipFamilies
+                  message: "two families differ, and need a dual-stack ipFamilyPolicy"
+                  rule: "!has(self.ipFamilies) || size(self.ipFamilies) < 2 || (self.ipFamilies[0] != self.ipFamilies[1] && has(self.ipFamilyPolicy) && self.ipFamilyPolicy != 'SingleStack')"
+                - fieldPath: .loadBalancerSourceRanges
+                  message: "needs type LoadBalancer, and every entry is a range such as 10.0.0.0/8"
+                  rule: "!has(self.loadBalancerSourceRanges) || (self.type == 'LoadBalancer' && self.loadBalancerSourceRanges.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')))"
+                - fieldPath: .nodePort
+                  message: needs type NodePort or LoadBalancer
+                  rule: '!has(self.nodePort) || self.type != ''ClusterIP'''
+                - fieldPath: .announcedHost
+                  message: "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address"
+                  rule: "!has(self.announcedHost) || (self.type != 'ClusterIP' && self.announcedHost.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|^[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}$'))"
               terminationGracePeriodSeconds:
                 default: 30
                 description: How long a node that is told to stop may take to hand over mastership and to save its data.

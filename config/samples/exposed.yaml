@@ -7,6 +7,7 @@ spec:
   replicas: 3
   services:
     type: LoadBalancer
+    loadBalancerSourceRanges: [10.20.0.0/16]
     annotations:
       service.beta.kubernetes.io/aws-load-balancer-scheme: internal
   networkPolicy:

@@ -8,5 +8,8 @@ resources:
   - chain.yaml
   - tree.yaml
   - exposed.yaml
+  - node-port.yaml
+  - sidecar.yaml
+  - restored.yaml
   - supervised.yaml
   - persistent.yaml

@@ -196,6 +196,8 @@ metadata:
     name: "gateway"
     uid: "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1"
 spec:
+  loadBalancerSourceRanges:
+  - "10.20.0.0/16"
   ports:
   - name: "redis"
     port: 6379
@@ -225,6 +227,8 @@ metadata:
     name: "gateway"
     uid: "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1"
 spec:
+  loadBalancerSourceRanges:
+  - "10.20.0.0/16"
   ports:
   - name: "redis"
     port: 6379

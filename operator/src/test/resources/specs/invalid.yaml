@@ -87,6 +87,28 @@
 - {case: an empty runtime class, field: spec.podTemplate.runtimeClassName, spec: {podTemplate: {runtimeClassName: ""}}}
 - {case: a scheduler of two words, field: spec.podTemplate.schedulerName, spec: {podTemplate: {schedulerName: my own}}}
 - {case: a pull Secret that is none, field: spec.podTemplate.imagePullSecrets, spec: {podTemplate: {imagePullSecrets: [a_b]}}}
+- {case: a sidecar of the name of the node, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: node, image: a}]}}}
+- {case: a sidecar without a name, field: "spec.podTemplate.containers[0].name", spec: {podTemplate: {containers: [{image: a}]}}}
+- {case: a sidecar twice, field: "spec.podTemplate.containers[1]", spec: {podTemplate: {containers: [{name: a, image: a}, {name: a, image: b}]}}}
+- {case: a sidecar on a port of the node, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, ports: [{containerPort: 9121}]}]}}}
+- {case: a sidecar with the password of the nodes, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, volumeMounts: [{name: internal, mountPath: /a, readOnly: true}]}]}}}
+- {case: an init container that writes to the data, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: a, image: a, volumeMounts: [{name: data, mountPath: /a}]}]}}}
+- {case: an init container of the name of the node, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: node, image: a}]}}}
+- {case: a volume of ours, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: data, emptyDir: {}}]}}}
+- {case: the division of memory by hand, field: "spec.podTemplate.env", spec: {podTemplate: {env: [{name: JDK_JAVA_OPTIONS, value: -Xmx1g}]}}}
+- {case: a mount of no volume, field: "spec.podTemplate.volumeMounts", spec: {podTemplate: {volumeMounts: [{name: a, mountPath: /a}]}}}
+- {case: a mount inside of the data, field: "spec.podTemplate.volumeMounts", spec: {podTemplate: {volumes: [{name: a, emptyDir: {}}], volumeMounts: [{name: a, mountPath: /data/appendonlydir}]}}}
+- {case: an IP family that is none, field: spec.services.ipFamilies, spec: {services: {ipFamilies: [IPv5]}}}
+- {case: an IP family twice, field: spec.services.ipFamilies, spec: {services: {ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6, IPv6]}}}
+- {case: two IP families on a single stack, field: spec.services.ipFamilies, spec: {services: {ipFamilies: [IPv4, IPv6]}}}
+- {case: source ranges without a load balancer, field: spec.services.loadBalancerSourceRanges, spec: {services: {loadBalancerSourceRanges: [10.0.0.0/8]}}}
+- {case: a source range too long, field: spec.services.loadBalancerSourceRanges, spec: {services: {type: LoadBalancer, loadBalancerSourceRanges: ["fd00::/129"]}}}
+- {case: a node port inside of the cluster, field: spec.services.nodePort, spec: {services: {nodePort: 30379}}}
+- {case: a node port beyond the ports, field: spec.services.nodePort, spec: {services: {type: NodePort, nodePort: 65536}}}
+- {case: an announced host that nobody could reach, field: spec.services.announcedHost, spec: {services: {announcedHost: a.example}}}
+- {case: an announced host with its port, field: spec.services.announcedHost, spec: {services: {type: NodePort, announcedHost: "a.example:1"}}}
+- {case: a snapshot without volumes, field: spec.persistence.fromVolumeSnapshot, spec: {persistence: {fromVolumeSnapshot: a}}}
+- {case: a snapshot class that is none, field: spec.persistence.volumeSnapshotClassName, spec: {persistence: {enabled: true, size: 1Gi, volumeSnapshotClassName: A}}}
 - {case: growth without volumes, field: spec.persistence.autoGrow, spec: {persistence: {autoGrow: {maxSize: 1Gi}}}}
 - {case: growth without a limit, field: spec.persistence.autoGrow.maxSize, spec: {persistence: {enabled: true, size: 2Gi, autoGrow: {}}}}
 - {case: growth to less than the size, field: spec.persistence.autoGrow.maxSize, spec: {persistence: {enabled: true, size: 2Gi, autoGrow: {maxSize: 1Gi}}}}

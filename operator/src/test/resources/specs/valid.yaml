@@ -64,6 +64,20 @@
   spec: {replicas: null, persistence: null, image: null}
 - case: every override of the pods
   spec: {podTemplate: {priorityClassName: high, runtimeClassName: gvisor, schedulerName: a.b, imagePullSecrets: [registry]}}
+- case: containers and volumes, with fields that the schema does not name
+  spec:
+    podTemplate:
+      initContainers: [{name: logs, image: a, restartPolicy: Always, resources: {limits: {cpu: 1}}}]
+      containers: [{name: b, image: b, ports: [{containerPort: 80, name: web}], volumeMounts: [{name: data, mountPath: /d, readOnly: true}]}]
+      volumes: [{name: dumps, emptyDir: {sizeLimit: 1Gi}}]
+      volumeMounts: [{name: dumps, mountPath: /database}]
+      env: [{name: HOST, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+- case: both IP families
+  spec:
+    services: {type: LoadBalancer, ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv6, IPv4], loadBalancerSourceRanges: ["fd00::/8"]}
+    networkPolicy: {clientCidrs: ["::/0", "2001:db8:0:0:0:0:0:1/128"]}
+- case: a node port that is announced
+  spec: {services: {type: NodePort, nodePort: 30379, announcedHost: "fd00::1"}}
 - case: the longest name
   name: a2345678901234567890123456789012345678901234567890
   spec: {}

@@ -26,7 +26,9 @@ public final class Bounds {
 
     public static final int LIST_ENTRIES = 16;
     public static final int NAMESPACE_CHARS = 63;
-    public static final int CIDR_CHARS = 18;
+    public static final int CIDR_CHARS = 43;
+    public static final int IP_FAMILIES = 2;
+    public static final int MAX_PORT = 65_535;
 
     public static final int IMAGE_CHARS = 512;
     public static final int OBJECT_NAME_CHARS = 253;

@@ -18,7 +18,7 @@ import java.util.Map;
 @ValidationRule(
         value = "!has(self.clientCidrs) || self.clientCidrs.all(n, n.matches('" + NameSyntax.CIDR_REGEX + "'))",
         fieldPath = ".clientCidrs",
-        message = "every entry is an IPv4 range such as 10.0.0.0/8")
+        message = "every entry is a range such as 10.0.0.0/8 or fd00::/8")
 @ValidationRule(
         value = "!has(self.clientPodLabels) || self.clientPodLabels.all(k, " + LabelSyntax.KEY_CEL
                 + " && self.clientPodLabels[k].matches('" + LabelSyntax.VALUE_REGEX + "'))",
@@ -38,7 +38,7 @@ public record IngressSpec(
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.LABEL_VALUE_CHARS) String> clientPodLabels,
 
-        @JsonPropertyDescription("IPv4 ranges of further clients, as the pods see their addresses.")
+        @JsonPropertyDescription("IP ranges of further clients, as the pods see their addresses.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.CIDR_CHARS) String> clientCidrs) {
 

@@ -41,6 +41,16 @@ import org.jspecify.annotations.Nullable;
                 + " || quantity(string(self.autoGrow.maxSize)).compareTo(quantity(string(self.size))) >= 0",
         fieldPath = ".autoGrow.maxSize",
         message = "maxSize is at least size")
+@ValidationRule(
+        value = "!has(self.volumeSnapshotClassName) || (self.enabled && self.volumeSnapshotClassName.matches('"
+                + NameSyntax.OBJECT_REGEX + "'))",
+        fieldPath = ".volumeSnapshotClassName",
+        message = "needs persistence.enabled, and is a DNS name in lower case")
+@ValidationRule(
+        value = "!has(self.fromVolumeSnapshot) || (self.enabled && self.fromVolumeSnapshot.matches('"
+                + NameSyntax.OBJECT_REGEX + "'))",
+        fieldPath = ".fromVolumeSnapshot",
+        message = "needs persistence.enabled, and is a DNS name in lower case")
 public record PersistenceSpec(
         @JsonPropertyDescription(
                 "Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and"
@@ -65,4 +75,17 @@ public record PersistenceSpec(
         @JsonPropertyDescription(
                 "Lets the volumes grow by half when one is 85 % full. Their StorageClass must allow" + " expansion.")
         @Nullable
-        AutoGrowSpec autoGrow) {}
+        AutoGrowSpec autoGrow,
+
+        @JsonPropertyDescription("VolumeSnapshotClass of the snapshots that the annotation"
+                + " redisreplicaset.io/volume-snapshot asks for. Default: that of the cluster.")
+        @Size(max = Bounds.OBJECT_NAME_CHARS)
+        @Nullable
+        String volumeSnapshotClassName,
+
+        @JsonPropertyDescription(
+                "A VolumeSnapshot of this namespace whose data a new set begins with. Without effect on"
+                        + " a set that has begun, or that finds retained volumes.")
+        @Size(max = Bounds.OBJECT_NAME_CHARS)
+        @Nullable
+        String fromVolumeSnapshot) {}

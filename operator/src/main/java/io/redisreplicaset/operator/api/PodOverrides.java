@@ -4,10 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.podTemplate`.
+/// `spec.podTemplate`. [PodRules] keeps it off what the operator owns.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "!has(self.priorityClassName) || self.priorityClassName.matches('" + NameSyntax.OBJECT_REGEX + "')",
@@ -26,6 +30,34 @@ import org.jspecify.annotations.Nullable;
                 + "'))",
         fieldPath = ".imagePullSecrets",
         message = "every entry is the name of a Secret")
+@ValidationRule(
+        value = "!has(self.containers) || self.containers.all(c, " + PodRules.CONTAINER_CEL + ")",
+        fieldPath = ".containers",
+        message = "none is called node or has one of the ports 6378, 6379, 9121 and 26379")
+@ValidationRule(
+        value = "!has(self.containers) || self.containers.all(c, " + PodRules.MOUNTS_CEL + ")",
+        fieldPath = ".containers",
+        message = "none mounts the volumes internal, profile, tls or tmp, or writes to data")
+@ValidationRule(
+        value = "!has(self.initContainers) || self.initContainers.all(c, " + PodRules.CONTAINER_CEL + ")",
+        fieldPath = ".initContainers",
+        message = "none is called node or has one of the ports 6378, 6379, 9121 and 26379")
+@ValidationRule(
+        value = "!has(self.initContainers) || self.initContainers.all(c, " + PodRules.MOUNTS_CEL + ")",
+        fieldPath = ".initContainers",
+        message = "none mounts the volumes internal, profile, tls or tmp, or writes to data")
+@ValidationRule(
+        value = "!has(self.volumes) || self.volumes.all(v, !(v.name in " + PodRules.VOLUMES + "))",
+        fieldPath = ".volumes",
+        message = "data, password, internal, profile, tls and tmp belong to the operator")
+@ValidationRule(
+        value = "!has(self.env) || self.env.all(v, !v.name.matches('" + PodRules.VARIABLE_REGEX + "'))",
+        fieldPath = ".env",
+        message = "JDK_JAVA_OPTIONS and names that start with RRS_NODE_ belong to the operator")
+@ValidationRule(
+        value = "!has(self.volumeMounts) || self.volumeMounts.all(m, " + PodRules.NODE_MOUNT_CEL + ")",
+        fieldPath = ".volumeMounts",
+        message = "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*")
 public record PodOverrides(
         @JsonPropertyDescription("PriorityClass of the pods.") @Size(max = Bounds.OBJECT_NAME_CHARS) @Nullable
         String priorityClassName,
@@ -38,9 +70,34 @@ public record PodOverrides(
 
         @JsonPropertyDescription("Names of the Secrets with which the image is pulled.")
         @Size(max = Bounds.LIST_ENTRIES)
-        List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> imagePullSecrets) {
+        List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> imagePullSecrets,
+
+        @JsonPropertyDescription("Containers beside the node, as in a pod. They may mount the volume password, and data"
+                + " to read. Without a securityContext they get the restricted one of the node.")
+        @Size(max = Bounds.LIST_ENTRIES)
+        List<Container> containers,
+
+        @JsonPropertyDescription("Containers that run before the node, as in a pod, under the same rules. With"
+                + " restartPolicy Always they run beside it, and end after it.")
+        @Size(max = Bounds.LIST_ENTRIES)
+        List<Container> initContainers,
+
+        @JsonPropertyDescription("Further volumes, as in a pod.") @Size(max = Bounds.LIST_ENTRIES)
+        List<Volume> volumes,
+
+        @JsonPropertyDescription("Where the node's container mounts those volumes.") @Size(max = Bounds.LIST_ENTRIES)
+        List<VolumeMount> volumeMounts,
+
+        @JsonPropertyDescription("Further variables of the node's container, as in a pod.")
+        @Size(max = Bounds.LABEL_ENTRIES)
+        List<EnvVar> env) {
 
     public PodOverrides {
         imagePullSecrets = Absent.orEmpty(imagePullSecrets);
+        containers = Absent.orEmpty(containers);
+        initContainers = Absent.orEmpty(initContainers);
+        volumes = Absent.orEmpty(volumes);
+        volumeMounts = Absent.orEmpty(volumeMounts);
+        env = Absent.orEmpty(env);
     }
 }

@@ -69,6 +69,12 @@ public enum Reason {
     GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
     DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
     VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A volume was asked to grow; the others wait for it."),
+    VOLUME_SNAPSHOT_CREATED(
+            "VolumeSnapshotCreated",
+            Severity.NORMAL,
+            "A node has saved, and the cluster was asked for a snapshot of its volume."),
+    VOLUME_SNAPSHOT_FAILED(
+            "VolumeSnapshotFailed", Severity.WARNING, "No VolumeSnapshot was made; it is not tried again."),
     PAUSED("Paused", Severity.NORMAL, "The operator leaves this set alone."),
     RESUMED("Resumed", Severity.NORMAL, "The operator takes care of this set again."),
     RECONCILE_FAILED("ReconcileFailed", Severity.WARNING, "The operator could not do what it wanted; it tries again.");

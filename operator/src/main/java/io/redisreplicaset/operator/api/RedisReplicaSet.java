@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.io.Serial;
+import java.util.Map;
 
 /// A set of data nodes that hold the same data: one master, and the replicas that follow it.
 ///
@@ -67,6 +68,9 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     public static final String GROUP = "redisreplicaset.io";
     public static final String VERSION = "v1alpha1";
 
+    /// The operator's own annotation on a new set that begins with a VolumeSnapshot, until it has a master.
+    public static final String RESTORING = GROUP + "/restoring";
+
     @Serial
     private static final long serialVersionUID = 1L;
 
@@ -78,5 +82,12 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     @Override
     protected RedisReplicaSetStatus initStatus() {
         return RedisReplicaSetStatus.empty();
+    }
+
+    /// The annotation names the set's UID: a copy of the object is not restoring, and goes on with its own volumes.
+    public boolean restoresVolumeSnapshot() {
+        Map<String, String> annotations = getMetadata().getAnnotations();
+        String uid = getMetadata().getUid();
+        return uid != null && annotations != null && uid.equals(annotations.get(RESTORING));
     }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.api;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The part of [SpecRules] about how a set is laid out, updated, reached and put to sleep.
@@ -16,9 +17,13 @@ final class UpkeepRules {
     void check(RedisReplicaSetSpec spec) {
         topology(spec.topology());
         autoGrow(spec.persistence());
+        ofVolumes(spec, "volumeSnapshotClassName", spec.persistence().volumeSnapshotClassName());
+        ofVolumes(spec, "fromVolumeSnapshot", spec.persistence().fromVolumeSnapshot());
         hibernation(spec);
         update(spec.update());
         services(spec.services());
+        families(spec.services());
+        exposure(spec.services());
         ingress(spec.networkPolicy());
         budget(spec);
         pods(spec.podTemplate());
@@ -53,6 +58,13 @@ final class UpkeepRules {
         }
     }
 
+    private void ofVolumes(RedisReplicaSetSpec spec, String field, @Nullable String name) {
+        text("spec.persistence." + field, name, Syntax.OBJECT);
+        if (name != null && !spec.persistence().enabled()) {
+            rules.problem("spec.persistence." + field, "persistence.enabled", "a set without volumes");
+        }
+    }
+
     private void hibernation(RedisReplicaSetSpec spec) {
         if (spec.hibernated() && !spec.persistence().enabled()) {
             rules.problem("spec.hibernated", "false, or persistence.enabled", "true without volumes");
@@ -79,6 +91,36 @@ final class UpkeepRules {
             }
             rules.length(field, value.isEmpty() ? null : value, Bounds.ANNOTATION_VALUE_CHARS);
         });
+    }
+
+    private void families(ServicesSpec services) {
+        List<String> families =
+                services.ipFamilies().stream().map(IpFamily::word).toList();
+        IpFamilyPolicy policy = Objects.requireNonNullElse(services.ipFamilyPolicy(), IpFamilyPolicy.SINGLE_STACK);
+        if (Set.copyOf(families).size() < families.size()) {
+            rules.problem("spec.services.ipFamilies", "each family once", families.toString());
+        } else if (families.size() > 1 && policy == IpFamilyPolicy.SINGLE_STACK) {
+            rules.problem(
+                    "spec.services.ipFamilies", "one family, or a dual-stack ipFamilyPolicy", families.toString());
+        }
+    }
+
+    private void exposure(ServicesSpec services) {
+        String type = "type " + services.type().word();
+        list("spec.services.loadBalancerSourceRanges", services.loadBalancerSourceRanges(), Syntax.CIDR);
+        if (!services.loadBalancerSourceRanges().isEmpty() && services.type() != ServiceType.LOAD_BALANCER) {
+            rules.problem("spec.services.loadBalancerSourceRanges", "nothing, or type LoadBalancer", type);
+        }
+        text("spec.services.announcedHost", services.announcedHost(), Syntax.ADDRESS);
+        if (services.announcedHost() != null && services.type() == ServiceType.CLUSTER_IP) {
+            rules.problem("spec.services.announcedHost", "nothing, or type NodePort or LoadBalancer", type);
+        }
+        if (services.nodePort() != null) {
+            rules.range("spec.services.nodePort", services.nodePort(), 1, Bounds.MAX_PORT);
+            if (services.type() == ServiceType.CLUSTER_IP) {
+                rules.problem("spec.services.nodePort", "nothing, or type NodePort or LoadBalancer", type);
+            }
+        }
     }
 
     private void ingress(IngressSpec ingress) {
@@ -110,6 +152,7 @@ final class UpkeepRules {
         text("spec.podTemplate.runtimeClassName", pods.runtimeClassName(), Syntax.OBJECT);
         text("spec.podTemplate.schedulerName", pods.schedulerName(), Syntax.OBJECT);
         list("spec.podTemplate.imagePullSecrets", pods.imagePullSecrets(), Syntax.OBJECT);
+        new PodRules(rules).check(pods);
     }
 
     private void tls(@Nullable TlsSpec tls) {
@@ -148,6 +191,8 @@ final class UpkeepRules {
         static final Syntax HOST =
                 new Syntax(NameSyntax.HOST_REGEX, Bounds.OBJECT_NAME_CHARS, "a DNS name in lower case");
         static final Syntax CIDR =
-                new Syntax(NameSyntax.CIDR_REGEX, Bounds.CIDR_CHARS, "an IPv4 range such as 10.0.0.0/8");
+                new Syntax(NameSyntax.CIDR_REGEX, Bounds.CIDR_CHARS, "a range such as 10.0.0.0/8 or fd00::/8");
+        static final Syntax ADDRESS = new Syntax(
+                NameSyntax.ADDRESS_REGEX, Bounds.OBJECT_NAME_CHARS, "a DNS name in lower case or an IP address");
     }
 }

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.local.LocalCommand;
 import io.redisreplicaset.operator.plugin.KubectlCommand;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine;
@@ -34,7 +35,12 @@ public final class RrsMain implements Callable<Integer> {
     private RrsMain() {}
 
     public static void main(String[] arguments) {
-        System.exit((Boolean.getBoolean(AS_PLUGIN) ? pluginLine() : line()).execute(arguments));
+        System.exit(
+                Boolean.getBoolean(AS_PLUGIN)
+                        ? pluginLine()
+                                .execute(KubectlCommand.commandFirst(List.of(arguments))
+                                        .toArray(String[]::new))
+                        : line().execute(arguments));
     }
 
     /// Without a command there is nothing to do.

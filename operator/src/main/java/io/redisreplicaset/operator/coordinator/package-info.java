@@ -29,6 +29,7 @@
 /// | `SetView` | what runtime and nodes say, put together, and since when |
 /// | `ActionRunner`, `NodeCommand` | carries actions out; a command to a node |
 /// | `NodeLinks`, `NodeLink`, `NodeWatch` | the ways to all nodes; to one of them; tells when to ask it |
+/// | [NodeSave] | has a node save, and waits for it |
 /// | `NodeStatusReader` | a node's own words as the status that decisions rest on |
 /// | `News`, `StatusNews` | something was learnt; whether that can change a decision |
 /// | `RepeatedEvents` | what holds for long is told once, and again after a while |

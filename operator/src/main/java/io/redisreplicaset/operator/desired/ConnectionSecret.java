@@ -14,7 +14,8 @@ public final class ConnectionSecret {
 
     /// @param password of the user `default`, which every node takes by now
     /// @param authorities the CAs to trust, as PEM; empty where applications connect without TLS
-    public static Secret of(RedisReplicaSet set, String password, Optional<String> authorities) {
+    public static Secret of(
+            RedisReplicaSet set, String password, Optional<String> authorities, Optional<OutsideAddress> outside) {
         String name = set.getMetadata().getName();
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
         String host = Names.masterService(name) + domain;
@@ -27,7 +28,13 @@ public final class ConnectionSecret {
         entries.put("password", password);
         String scheme = authorities.isPresent() ? "rediss" : "redis";
         authorities.ifPresent(text -> entries.putAll(Map.of("ssl", "true", TlsSecret.AUTHORITIES, text)));
-        entries.put("uri", scheme + "://default:" + escaped(password) + "@" + host + ":" + NodePorts.REDIS);
+        String login = scheme + "://default:" + escaped(password) + "@";
+        entries.put("uri", login + host + ":" + NodePorts.REDIS);
+        outside.ifPresent(address -> {
+            entries.put("external-host", address.host());
+            entries.put("external-port", String.valueOf(address.port()));
+            entries.put("external-uri", login + address.authority());
+        });
         entries.put("sentinels", Names.sentinelService(name) + domain + ":" + NodePorts.SENTINEL);
         entries.replaceAll((_, value) -> NodeSecret.base64(value));
         return new SecretBuilder()

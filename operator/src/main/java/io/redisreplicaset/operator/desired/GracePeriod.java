@@ -1,10 +1,12 @@
 package io.redisreplicaset.operator.desired;
 
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Whether a full node can hand over and save before it is killed. An estimate from the memory limit.
+/// Whether a full node can hand over and save before it is killed. An estimate from how much it may hold.
 public final class GracePeriod {
     /// The default of `shutdown-timeout`.
     private static final long HANDOVER_SECONDS = 10;
@@ -12,22 +14,40 @@ public final class GracePeriod {
     /// A modest network volume.
     private static final long SAVED_MIB_A_SECOND = 50;
 
+    private static final Pattern AMOUNT = Pattern.compile("([1-9][0-9]{0,14})([kmg]?)b?");
+
     private GracePeriod() {}
 
     /// What to tell the user; empty where the time is enough, nothing is kept, or no limit says how much there may be.
     public static Optional<String> warning(RedisReplicaSetSpec spec) {
-        Quantity limit =
-                spec.resources() == null ? null : spec.resources().limits().get("memory");
-        if (limit == null || !spec.persistence().enabled()) {
+        Optional<Long> dataBytes = maxMemory(spec).or(() -> halfOfTheLimit(spec));
+        if (dataBytes.isEmpty() || !spec.persistence().enabled()) {
             return Optional.empty();
         }
-        // The data take less than half of the limit, unless maxmemory says otherwise.
-        long dataMib = (limit.getNumericalAmount().longValue() / 2) >> 20;
+        long dataMib = dataBytes.get() >> 20;
         long neededSeconds = HANDOVER_SECONDS + dataMib / SAVED_MIB_A_SECOND;
         return neededSeconds <= spec.terminationGracePeriodSeconds()
                 ? Optional.empty()
                 : Optional.of("spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to hand over and save "
                         + dataMib + " MiB at " + SAVED_MIB_A_SECOND + " MiB/s, got "
                         + spec.terminationGracePeriodSeconds());
+    }
+
+    /// Near enough: 1g is taken for 1gb. Empty for 0, which is no bound, and for what the nodes will refuse.
+    private static Optional<Long> maxMemory(RedisReplicaSetSpec spec) {
+        Matcher amount =
+                AMOUNT.matcher(spec.config().getOrDefault("maxmemory", "").toLowerCase(Locale.ROOT));
+        if (!amount.matches()) {
+            return Optional.empty();
+        }
+        int unit = amount.group(2).isEmpty() ? 0 : "kmg".indexOf(amount.group(2)) + 1;
+        return Optional.of((long) Math.scalb(Double.parseDouble(amount.group(1)), 10 * unit));
+    }
+
+    /// The default `maxmemory` is less than that.
+    private static Optional<Long> halfOfTheLimit(RedisReplicaSetSpec spec) {
+        return Optional.ofNullable(spec.resources())
+                .map(resources -> resources.limits().get("memory"))
+                .map(limit -> limit.getNumericalAmount().longValue() / 2);
     }
 }

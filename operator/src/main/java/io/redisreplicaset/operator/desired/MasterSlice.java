@@ -3,16 +3,20 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPortBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import io.redisreplicaset.operator.api.Bounds;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The EndpointSlice of the master's Service: one address, written by the operator.
 ///
@@ -36,18 +40,39 @@ public final class MasterSlice {
 
     private MasterSlice() {}
 
+    /// One for each IP family of the pod, the cluster's primary one first. Proxies heed those that the Service has.
+    ///
     /// @param pod has an address
-    public static EndpointSlice of(RedisReplicaSet set, Pod pod, long epoch) {
+    public static List<EndpointSlice> of(RedisReplicaSet set, Pod pod, long epoch) {
+        List<String> names = Names.masterSlices(set.getMetadata().getName());
+        List<String> addresses = addresses(pod);
+        return IntStream.range(0, addresses.size())
+                .mapToObj(family -> slice(set, names.get(family), pod, addresses.get(family), epoch))
+                .toList();
+    }
+
+    /// None, one, or one of each family.
+    public static List<String> addresses(Pod pod) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> Stream.concat(
+                        Stream.ofNullable(status.getPodIP()),
+                        status.getPodIPs().stream().map(PodIP::getIp)))
+                .distinct()
+                .limit(Bounds.IP_FAMILIES)
+                .toList();
+    }
+
+    private static EndpointSlice slice(RedisReplicaSet set, String sliceName, Pod pod, String address, long epoch) {
         String name = set.getMetadata().getName();
         Map<String, String> labels = new LinkedHashMap<>(Labels.ofSet(name));
         labels.put(SERVICE_LABEL, Names.masterService(name));
         labels.put(WRITER_LABEL, Labels.OPERATOR);
         return new EndpointSliceBuilder()
-                .withMetadata(Metadata.owned(set, Names.masterSlice(name), labels)
+                .withMetadata(Metadata.owned(set, sliceName, labels)
                         .withAnnotations(Map.of(EPOCH, String.valueOf(epoch)))
                         .build())
-                .withAddressType(pod.getStatus().getPodIP().contains(":") ? "IPv6" : "IPv4")
-                .withEndpoints(endpoint(pod))
+                .withAddressType(address.contains(":") ? "IPv6" : "IPv4")
+                .withEndpoints(endpoint(pod, address))
                 .withPorts(new EndpointPortBuilder()
                         .withName(NodePorts.REDIS_NAME)
                         .withPort(port(pod))
@@ -56,9 +81,9 @@ public final class MasterSlice {
                 .build();
     }
 
-    private static Endpoint endpoint(Pod pod) {
+    private static Endpoint endpoint(Pod pod, String address) {
         return new EndpointBuilder()
-                .withAddresses(pod.getStatus().getPodIP())
+                .withAddresses(address)
                 .withNewConditions()
                 .withReady(true)
                 .withServing(true)
@@ -88,7 +113,6 @@ public final class MasterSlice {
     /// The pod among these that the slice leads to; empty where its address is none of theirs any more.
     public static Optional<String> leadsTo(EndpointSlice slice, List<Pod> pods) {
         return pods.stream()
-                .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)
                 .filter(pod -> isLedTo(slice, pod))
                 .map(pod -> pod.getMetadata().getName())
                 .findFirst();
@@ -98,10 +122,9 @@ public final class MasterSlice {
     private static boolean isLedTo(EndpointSlice slice, Pod pod) {
         return slice.getEndpoints() != null
                 && slice.getEndpoints().size() == 1
-                && slice.getEndpoints()
-                        .getFirst()
-                        .getAddresses()
-                        .equals(List.of(pod.getStatus().getPodIP()))
+                && addresses(pod).stream()
+                        .map(List::of)
+                        .anyMatch(slice.getEndpoints().getFirst().getAddresses()::equals)
                 && slice.getEndpoints().getFirst().getTargetRef() != null
                 && pod.getMetadata()
                         .getUid()

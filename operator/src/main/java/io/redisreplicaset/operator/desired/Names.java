@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.desired;
 
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.util.List;
 import java.util.OptionalInt;
 
 /// What the objects of a set are called.
@@ -32,9 +33,9 @@ public final class Names {
         return set;
     }
 
-    /// The EndpointSlice of that Service.
-    public static String masterSlice(String set) {
-        return set + "-master";
+    /// The EndpointSlices of that Service: of the cluster's primary IP family, and of the other one.
+    public static List<String> masterSlices(String set) {
+        return List.of(set + "-master", set + "-master-secondary");
     }
 
     /// The Service that leads to the replicas, for reads.

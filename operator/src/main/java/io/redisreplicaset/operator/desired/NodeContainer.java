@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The one container of a data node's pod.
+/// The container of a pod that runs the data node.
 public final class NodeContainer {
     public static final String NAME = "node";
 
@@ -108,7 +108,7 @@ public final class NodeContainer {
                         .build();
     }
 
-    private static SecurityContext security() {
+    static SecurityContext security() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withReadOnlyRootFilesystem(true)

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.NodeRole;
-import io.redisreplicaset.operator.api.PodOverrides;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.ZoneSpread;
@@ -33,11 +32,6 @@ public final class NodePods {
     private static final String ZONE_TOPOLOGY = "topology.kubernetes.io/zone";
 
     private NodePods() {}
-
-    /// The pod of one node of a set that has the TLS that it asks for.
-    public static Pod pod(RedisReplicaSet set, int ordinal, NodeRole role, String image) {
-        return pod(set, ordinal, role, image, TlsSetup.wantedBy(set.getSpec()));
-    }
 
     /// The pod of one node.
     ///
@@ -98,16 +92,9 @@ public final class NodePods {
                     overZones(name, spec.topology().zoneSpread()));
         }
         if (spec.podTemplate() != null) {
-            override(builder, spec.podTemplate());
+            PodAdditions.add(builder, spec.podTemplate());
         }
         return builder.build();
-    }
-
-    private static void override(PodSpecBuilder pod, PodOverrides overrides) {
-        pod.withPriorityClassName(overrides.priorityClassName())
-                .withRuntimeClassName(overrides.runtimeClassName())
-                .withSchedulerName(overrides.schedulerName());
-        overrides.imagePullSecrets().forEach(pod::addNewImagePullSecret);
     }
 
     private static TopologySpreadConstraint overZones(String set, ZoneSpread spread) {

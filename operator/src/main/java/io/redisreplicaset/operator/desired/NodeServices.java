@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.redisreplicaset.operator.api.IpFamily;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.ServicesSpec;
 import io.redisreplicaset.operator.api.TrafficDistribution;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +18,28 @@ public final class NodeServices {
     private NodeServices() {}
 
     public static List<Service> all(RedisReplicaSet set) {
-        return List.of(master(set), replicas(set), nodes(set), sentinel(set));
+        List<Service> all = List.of(master(set), replicas(set), nodes(set), sentinel(set));
+        ServicesSpec spec = set.getSpec().services();
+        for (Service service : all) {
+            service.getSpec()
+                    .setIpFamilies(
+                            spec.ipFamilies().stream().map(IpFamily::word).toList());
+            if (spec.ipFamilyPolicy() != null) {
+                service.getSpec().setIpFamilyPolicy(spec.ipFamilyPolicy().word());
+            }
+        }
+        return all;
     }
 
     /// Leads to where its EndpointSlice says ([MasterSlice]): without a selector the operator writes that one itself.
     static Service master(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
-        return service(set, Names.masterService(name), Map.of(), NodePorts.MASTER_NAME);
+        Service service = service(set, Names.masterService(name), Map.of(), NodePorts.MASTER_NAME);
+        service.getSpec()
+                .getPorts()
+                .getFirst()
+                .setNodePort(set.getSpec().services().nodePort());
+        return service;
     }
 
     /// Leads to replicas that are synced: one that is not is not ready.
@@ -77,6 +94,7 @@ public final class NodeServices {
                                 .build())
                 .withNewSpec()
                 .withType(set.getSpec().services().type().word())
+                .withLoadBalancerSourceRanges(set.getSpec().services().loadBalancerSourceRanges())
                 .withSelector(selector)
                 .withPorts(port(NodePorts.REDIS_NAME, NodePorts.REDIS, target))
                 .endSpec()

@@ -31,6 +31,7 @@ public final class NodeVolumes {
                 .withNewSpec()
                 .withAccessModes(ACCESS_MODE)
                 .withStorageClassName(persistence.storageClassName())
+                .withDataSource(ordinal == 0 ? VolumeSnapshots.source(set).orElse(null) : null)
                 .withNewResources()
                 .withRequests(Map.of("storage", persistence.size()))
                 .endResources()

@@ -7,10 +7,11 @@
 /// |---|---|
 /// | [NodePods] | Pod `<set>-<n>`; [NodeCommand] is its command line, [PodRevision] says when it must be replaced |
 /// | [NodeVolumes] | PersistentVolumeClaim `data-<set>-<n>`; [SetIdentity] says whose data is on it |
+/// | [VolumeSnapshots] | VolumeSnapshot of such a claim, on request |
 /// | [NodeServices] | Services `<set>` (master), `<set>-ro` (replicas), `<set>-nodes` (by name), `<set>-sentinel` |
 /// | [MasterSlice] | EndpointSlice of the master's Service, which the operator writes itself |
 /// | [NodeSecret] | Secret `<set>-auth`, where the user named none; `<set>-internal`; `<set>-profile` |
-/// | [ConnectionSecret] | Secret `<set>-connection`, for applications |
+/// | [ConnectionSecret] | Secret `<set>-connection`, for applications; [OutsideAddress] is for those outside |
 /// | [TlsSecret] | Secrets `<set>-tls-nodes` and `<set>-tls-ca`; [TlsSetup] is the TLS that a pod is made with |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
@@ -24,7 +25,8 @@
 /// | [PodResize] | whether a running pod gets other resources in place |
 /// | `Metadata` | where an object lives, whose it is and what it is labelled |
 /// | `UserMetadata` | which labels and annotations of a pod came from the spec |
-/// | [NodeContainer], [NodeImage], [NodePorts] | the one container of a pod; its image; where it listens |
+/// | [NodeContainer], [NodeImage], [NodePorts] | the node's container; its image; where it listens |
+/// | `PodAdditions` | what `spec.podTemplate` adds to a pod |
 /// | `NodeMemory`, `NodeProbes` | how a node's process divides its memory; how the kubelet asks after it |
 /// | [GracePeriod] | whether a node has the time for its last save |
 @NullMarked

@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.failover.ElectionResult.VotersBefore;
 import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
 import io.redisreplicaset.operator.topology.Position;
@@ -143,6 +144,9 @@ final class Election {
     private ElectionResult stand(Predicate<NodeStatus> hasPromised, boolean mustBeFresh) {
         Map<String, Candidate> promisers = promisers(_ -> true, hasPromised, mustBeFresh);
         FirstStart start = new FirstStart(view, preferred, inOrder(promisers.values()));
+        if (kind == FailoverKind.BOOTSTRAP && view.intent().disks() == Disks.RESTORED_VOLUMES) {
+            return start.restored();
+        }
         return waitForAll(promisers.size())
                 .or(() -> start.risk()
                         .filter(_ -> !dataLossIsAllowed(view))

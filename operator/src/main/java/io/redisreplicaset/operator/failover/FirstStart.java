@@ -53,6 +53,28 @@ record FirstStart(ClusterView view, Optional<Voter> preferred, List<Candidate> p
                 .orElseGet(() -> new ElectionResult.Lacking("no node may be promoted: all priorities are 0", false));
     }
 
+    /// The voters that a restored volume names are those of another set, and this one has answered nobody yet: so
+    /// there is no promise to keep. The one danger is to begin empty, because that volume comes late.
+    ElectionResult restored() {
+        int needed = view.intent().replicas() / 2 + 1;
+        return promisers.stream()
+                .filter(candidate -> candidate.status().hasHistory() && promisers.size() >= needed)
+                .min(new CandidateOrder(preferred))
+                .<ElectionResult>map(winner -> new ElectionResult.Won(
+                        winner.voter(),
+                        view.intent()
+                                .groupOf(
+                                        promisers.stream().map(Candidate::voter).toList()),
+                        winner.rootEpoch(view.record()),
+                        ElectionResult.VotersBefore.ARE_DISMISSED,
+                        "holds the data of the VolumeSnapshot",
+                        Optional.empty()))
+                .orElseGet(() -> new ElectionResult.Lacking(
+                        "the first start waits for " + needed + " nodes, and among them "
+                                + view.intent().name(0) + " with the data of the VolumeSnapshot",
+                        false));
+    }
+
     private Optional<String> dataLoss() {
         return view.record().isInitialized()
                 ? Optional.of("the disks of all "

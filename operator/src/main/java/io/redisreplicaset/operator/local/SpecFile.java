@@ -97,6 +97,11 @@ final class SpecFile {
         if (set.getSpec().tls() != null) {
             problems.add(new Problem("spec.tls", "nothing, since rrs local has no Secrets", "a request for TLS"));
         }
+        String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
+        if (snapshot != null) {
+            problems.add(
+                    new Problem("spec.persistence.fromVolumeSnapshot", "nothing, since rrs local has none", snapshot));
+        }
         if (before != null) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
             String name = before.getMetadata().getName();

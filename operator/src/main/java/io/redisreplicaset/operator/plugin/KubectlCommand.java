@@ -1,5 +1,7 @@
 package io.redisreplicaset.operator.plugin;
 
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.ScopeType;
@@ -7,7 +9,7 @@ import picocli.CommandLine.ScopeType;
 /// `kubectl rrs`
 @Command(
         name = "kubectl rrs",
-        description = "Shows and steers the RedisReplicaSets of a cluster. Options such as -n follow the command.",
+        description = "Shows and steers the RedisReplicaSets of a cluster.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         sortOptions = false,
@@ -21,6 +23,22 @@ import picocli.CommandLine.ScopeType;
             HelpCommand.class
         })
 public final class KubectlCommand {
+    /// Those of [SetChoice]; each has a value.
+    private static final List<String> OF_ALL_COMMANDS = List.of("-n", "--namespace", "--context", "--kubeconfig");
+
+    /// The same arguments with the command in front: kubectl's own options may stand before it.
+    public static List<String> commandFirst(List<String> arguments) {
+        int at = 0;
+        while (at < arguments.size() && OF_ALL_COMMANDS.stream().anyMatch(arguments.get(at)::startsWith)) {
+            at += OF_ALL_COMMANDS.contains(arguments.get(at)) ? 2 : 1;
+        }
+        List<String> ordered = new ArrayList<>(arguments);
+        if (at < arguments.size()) {
+            ordered.addFirst(ordered.remove(at));
+        }
+        return ordered;
+    }
+
     /// Why a command failed, in one line.
     public static String reason(Throwable failure) {
         return PluginProblem.words(failure);

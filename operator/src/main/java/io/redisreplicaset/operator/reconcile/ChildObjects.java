@@ -14,8 +14,10 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.DisruptionBudget;
 import io.redisreplicaset.operator.desired.IngressPolicy;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeAccount;
 import io.redisreplicaset.operator.desired.NodeServices;
+import io.redisreplicaset.operator.desired.OutsideAddress;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.ArrayList;
@@ -75,6 +77,13 @@ final class ChildObjects {
         return refusals;
     }
 
+    Optional<OutsideAddress> outsideAddress(RedisReplicaSet set) {
+        String name = Names.masterService(set.getMetadata().getName());
+        return sources.services
+                .get(new ResourceID(name, set.getMetadata().getNamespace()))
+                .flatMap(service -> OutsideAddress.of(set.getSpec().services(), service));
+    }
+
     /// Applies or removes an object. A refusal, by a quota on load balancers for one, must not stop failovers.
     private <T extends HasMetadata> Optional<String> keep(
             boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {
@@ -92,9 +101,17 @@ final class ChildObjects {
             if (!isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of(
-                    object.getKind() + " " + object.getMetadata().getName() + ": " + PlainReason.of(refused));
+            return Optional.of(object.getKind() + " " + object.getMetadata().getName() + ": " + words(refused));
         }
+    }
+
+    /// What the API server said, without the request and the status that the client library wraps around it.
+    static String words(Exception failure) {
+        return failure instanceof KubernetesClientException refused
+                        && refused.getStatus() != null
+                        && refused.getStatus().getMessage() != null
+                ? refused.getStatus().getMessage()
+                : PlainReason.of(failure);
     }
 
     static boolean isLasting(KubernetesClientException refused) {

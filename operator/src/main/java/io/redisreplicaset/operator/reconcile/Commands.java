@@ -82,6 +82,9 @@ final class Commands {
                 remove(set, IntentReader.SWITCHOVER_TO);
             }
         }
+        if (status.master() != null) {
+            remove(set, RedisReplicaSet.RESTORING);
+        }
         boolean allowanceIsOver = annotation(set, IntentReader.ALLOW_DATA_LOSS).isPresent()
                 && status.failover() == null
                 && status.masterEpoch() > allowedEpoch(set);
@@ -94,13 +97,13 @@ final class Commands {
         return IntentReader.intent(set, "").allowDataLoss().orElse(Long.MAX_VALUE);
     }
 
-    private static Optional<String> annotation(RedisReplicaSet set, String name) {
+    static Optional<String> annotation(RedisReplicaSet set, String name) {
         Map<String, String> annotations = set.getMetadata().getAnnotations();
         return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(name));
     }
 
     /// Only with the value that was seen: another one is another command.
-    private void remove(RedisReplicaSet set, String annotation) {
+    void remove(RedisReplicaSet set, String annotation) {
         Optional<String> value = annotation(set, annotation);
         if (value.isEmpty()) {
             return;

@@ -18,7 +18,8 @@ record Host(String name, Optional<String> zone, boolean isCordoned, List<Taint> 
     private static final String CONDITION_PREFIX = "node.kubernetes.io/";
 
     static Host of(Node node) {
-        boolean isCordoned = node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
+        boolean isCordoned =
+                node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
         List<Taint> taints = Stream.ofNullable(node.getSpec())
                 .flatMap(spec -> spec.getTaints().stream())
                 .filter(taint -> !"PreferNoSchedule".equals(taint.getEffect()))
@@ -31,7 +32,7 @@ record Host(String name, Optional<String> zone, boolean isCordoned, List<Taint> 
                 taints);
     }
 
-    /// Why a pod would not be put here again. Drains, autoscalers and the handlers of spot reclaims and of maintenance
+    /// Why a pod would not be put here again. Drains, autoscalers and the handlers of spot reclaims and maintenance
     /// events all begin with a cordon or a taint, so no list of their names is needed.
     Optional<String> whyLeaving(List<Toleration> tolerations) {
         return isCordoned

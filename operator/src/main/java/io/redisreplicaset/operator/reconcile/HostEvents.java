@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -8,7 +9,6 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.failure.PlainReason;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Map;
@@ -61,30 +61,34 @@ final class HostEvents extends AbstractEventSource<Node, RedisReplicaSet> {
     @Override
     public void start() {
         super.start();
+        if (isForbidden()) {
+            LOG.info("the operator may not list nodes: cordons and taints of hosts are not heeded");
+            return;
+        }
         SharedIndexInformer<Node> fresh = client.nodes()
                 .withLimit(NODES_A_PAGE)
                 .runnableInformer(0)
                 .itemStore(new ReducedStateItemStore<>(
                         ReducedStateItemStore.NAME_KEY_STATE, Node.class, client.getKubernetesSerialization()))
-                .exceptionHandler((_, failure) -> !isForbidden(failure))
+                .exceptionHandler((_, _) -> true)
                 .addEventHandler(new Keeper());
         informer = fresh;
         try {
             fresh.start().toCompletableFuture().get(FIRST_LIST.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException refused) {
-            LOG.info("zones, cordons and taints of hosts are not heeded: {}", PlainReason.of(refused));
-        } catch (TimeoutException late) {
+        } catch (ExecutionException | TimeoutException late) {
             LOG.warn("the hosts are not known after {} s: going on meanwhile", FIRST_LIST.toSeconds());
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static boolean isForbidden(@Nullable Throwable failure) {
-        return failure != null
-                && (failure instanceof KubernetesClientException refused
-                                && refused.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                        || isForbidden(failure.getCause()));
+    private boolean isForbidden() {
+        try {
+            client.nodes().list(new ListOptionsBuilder().withLimit(1L).build());
+            return false;
+        } catch (KubernetesClientException failed) {
+            return failed.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
+        }
     }
 
     @Override

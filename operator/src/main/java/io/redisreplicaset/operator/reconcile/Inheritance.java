@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,9 @@ sealed interface Inheritance {
 
     /// The set goes on with their data, under their identity.
     record Volumes(String setId) implements Inheritance {}
+
+    /// There are none, and the set is to begin with the data of this VolumeSnapshot.
+    record Snapshot(String name) implements Inheritance {}
 
     /// They are of more than one set: a person has to say which are meant.
     record Mixed(Set<String> setIds) implements Inheritance {
@@ -38,8 +42,11 @@ sealed interface Inheritance {
                 .flatMap(claim -> SetIdentity.on(claim).stream())
                 .filter(id -> !id.equals(uid))
                 .collect(Collectors.toSet());
+        String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
+        boolean hasClaims =
+                claims.stream().anyMatch(claim -> SetIdentity.on(claim).equals(Optional.of(uid)));
         return switch (others.size()) {
-            case 0 -> new Nothing();
+            case 0 -> snapshot == null || hasClaims ? new Nothing() : new Snapshot(snapshot);
             case 1 -> new Volumes(others.iterator().next());
             default -> new Mixed(others);
         };

@@ -48,6 +48,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetStore store;
     private final VolumeCare volumes;
     private final SetHosts hosts;
+    private final PodTrial trial;
     private final TlsCare tls;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
@@ -65,6 +66,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
         this.hosts = new SetHosts(cluster.hosts()::named);
+        this.trial = new PodTrial(cluster);
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.secrets = secrets;
@@ -128,7 +130,17 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
-        return IntentReader.intent(set, PodRevision.of(set.getSpec(), image(), tls.setup(set)));
+        return trial.heeded(IntentReader.intent(set, revision(set)));
+    }
+
+    private String revision(RedisReplicaSet set) {
+        return PodRevision.of(set.getSpec(), image(), tls.setup(set));
+    }
+
+    /// Asks the API server whether it would take the pods that are wanted now.
+    void tryPod() {
+        trial.run(
+                wanted, revision(wanted), () -> NodePods.pod(wanted, 0, NodeRole.JOINING, image(), tls.setup(wanted)));
     }
 
     /// What a node that is made now runs.
@@ -148,7 +160,10 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     @Override
     public List<RuntimeNode> nodes() {
-        return cluster.pods().of(wanted).stream().map(PodNodes::node).toList();
+        String revision = revision(wanted);
+        return cluster.pods().of(wanted).stream()
+                .map(pod -> PodNodes.node(pod, revision))
+                .toList();
     }
 
     @Override
@@ -193,7 +208,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         cluster.pods()
                 .of(set, node)
-                .filter(pod -> PodNodes.node(pod).address().isPresent())
+                .filter(pod -> PodNodes.address(pod).isPresent())
                 .ifPresent(pod -> cluster.slices().lead(set, pod, cluster.pods().of(set), epoch));
     }
 

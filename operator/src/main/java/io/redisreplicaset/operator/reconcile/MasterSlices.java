@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The EndpointSlices through which the masters' Services lead. Replaced only in the version that was read, and never
 /// by somebody who knows of a lower epoch: so two operators end at the same address.
@@ -32,17 +33,27 @@ final class MasterSlices {
         this.metrics = metrics;
     }
 
-    /// The node that clients are led to, as far as the cache knows; an empty name for none.
+    /// The node that clients of every IP family are led to, as far as the cache knows; an empty name for none.
     String leadsTo(RedisReplicaSet set, List<Pod> pods) {
-        return cache.get(id(set))
-                .flatMap(slice -> MasterSlice.leadsTo(slice, pods))
+        List<EndpointSlice> slices = cached(set);
+        return pods.stream()
+                .filter(pod -> {
+                    long led = slices.stream()
+                            .filter(slice ->
+                                    MasterSlice.leadsTo(slice, List.of(pod)).isPresent())
+                            .count();
+                    return led > 0 && led == MasterSlice.addresses(pod).size();
+                })
+                .map(pod -> pod.getMetadata().getName())
+                .findFirst()
                 .orElse("");
     }
 
-    private static ResourceID id(RedisReplicaSet set) {
-        return new ResourceID(
-                Names.masterSlice(set.getMetadata().getName()),
-                set.getMetadata().getNamespace());
+    private List<EndpointSlice> cached(RedisReplicaSet set) {
+        return Names.masterSlices(set.getMetadata().getName()).stream()
+                .flatMap(
+                        name -> cache.get(new ResourceID(name, set.getMetadata().getNamespace())).stream())
+                .toList();
     }
 
     /// Leads clients to a pod that has an address.
@@ -50,33 +61,35 @@ final class MasterSlices {
     /// @param pods of the set
     /// @throws IllegalStateException a slice of that name is not this set's, or others write it all the time
     void lead(RedisReplicaSet set, Pod pod, List<Pod> pods, long epoch) {
-        Optional<EndpointSlice> present = cache.get(id(set));
+        for (EndpointSlice wanted : MasterSlice.of(set, pod, epoch)) {
+            replace(set, wanted, slice -> MasterSlice.stays(slice, pod, pods, epoch));
+        }
+    }
+
+    private void replace(RedisReplicaSet set, EndpointSlice wanted, Predicate<EndpointSlice> stays) {
+        Optional<EndpointSlice> present = cache.get(ResourceID.fromResource(wanted));
         for (int tries = 0; tries < TRIES; tries++) {
             present.ifPresent(
                     slice -> ChildObjects.refuseForeign(slice, set.getMetadata().getUid()));
-            boolean isDone = present.filter(slice -> MasterSlice.stays(slice, pod, pods, epoch))
-                    .isPresent();
-            if (isDone || write(MasterSlice.of(set, pod, epoch), present)) {
+            if (present.filter(stays).isPresent() || write(wanted.edit().build(), present)) {
                 return;
             }
             // The cache is behind: somebody has written, made or deleted it.
-            present = Optional.ofNullable(
-                    client.resource(MasterSlice.of(set, pod, epoch)).get());
+            present = Optional.ofNullable(client.resource(wanted).get());
         }
-        throw new IllegalStateException(
-                "EndpointSlice " + Names.masterSlice(set.getMetadata().getName()) + " was changed " + TRIES
-                        + " times while it was written");
+        throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName() + " was changed " + TRIES
+                + " times while it was written");
     }
 
     /// Empties a slice whose pod is gone and gets no successor: the address will be given to a stranger's pod.
     void forgetGoneMaster(RedisReplicaSet set, List<Pod> pods) {
-        Optional<EndpointSlice> stale = cache.get(id(set))
+        // After a conflict the informer brings the newer slice, and with it another pass.
+        cached(set).stream()
                 .filter(slice -> slice.hasOwnerReferenceFor(set.getMetadata().getUid()))
                 .filter(slice ->
                         slice.getEndpoints() != null && !slice.getEndpoints().isEmpty())
-                .filter(slice -> MasterSlice.leadsTo(slice, pods).isEmpty());
-        // After a conflict the informer brings the newer slice, and with it another pass.
-        stale.ifPresent(slice -> write(slice.edit().withEndpoints(List.of()).build(), stale));
+                .filter(slice -> MasterSlice.leadsTo(slice, pods).isEmpty())
+                .forEach(stale -> write(stale.edit().withEndpoints(List.of()).build(), Optional.of(stale)));
     }
 
     /// @return whether it was written; if not, it is not as it was thought to be

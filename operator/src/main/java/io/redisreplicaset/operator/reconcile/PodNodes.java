@@ -36,12 +36,18 @@ final class PodNodes {
         return false;
     }
 
-    static RuntimeNode node(Pod pod) {
+    /// A sidecar that fails makes a pod unready. That counts for a replica of the wanted revision, where it halts the
+    /// update that brought it. It must not make a master suspect, nor keep an update from mending the other pods.
+    ///
+    /// @param revision what nodes should be made from
+    static RuntimeNode node(Pod pod, String revision) {
+        boolean heedsSidecars = label(pod, Labels.REVISION).equals(Optional.of(revision))
+                && !label(pod, Labels.ROLE).equals(Optional.of(NodeRole.MASTER.word()));
         return new RuntimeNode(
                 pod.getMetadata().getName(),
                 address(pod),
                 pod.getMetadata().getDeletionTimestamp() != null,
-                isReady(pod),
+                isReady(pod) || (!heedsSidecars && lacksOnlySidecars(pod)),
                 incarnation(pod),
                 label(pod, Labels.REVISION).orElse(""),
                 label(pod, Labels.ROLE).flatMap(NodeRole::of),
@@ -54,7 +60,7 @@ final class PodNodes {
         return phase.equals("Failed") || phase.equals("Succeeded");
     }
 
-    private static Optional<Address> address(Pod pod) {
+    static Optional<Address> address(Pod pod) {
         PodStatus status = pod.getStatus();
         // The address of a pod that has ended may be another one's by now.
         return status == null || status.getPodIP() == null || status.getPodIP().isEmpty() || hasEnded(pod)
@@ -70,6 +76,17 @@ final class PodNodes {
                 && !hasEnded(pod)
                 && status.getConditions().stream()
                         .anyMatch(condition -> READY.equals(condition.getType()) && TRUE.equals(condition.getStatus()));
+    }
+
+    /// The node controller gives no such reason: it is the kubelet's.
+    private static boolean lacksOnlySidecars(Pod pod) {
+        return !hasEnded(pod)
+                && container(pod)
+                        .filter(node -> Boolean.TRUE.equals(node.getReady()))
+                        .isPresent()
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(condition -> READY.equals(condition.getType())
+                                && "ContainersNotReady".equals(condition.getReason()));
     }
 
     /// Another one for each container that ever ran in it.

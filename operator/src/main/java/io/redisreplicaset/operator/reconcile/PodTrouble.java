@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.topology.Trouble;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Why a pod does not run, in a sentence that stays the same for as long as the reason does. Pure.
@@ -35,6 +36,7 @@ final class PodTrouble {
         String name = pod.getMetadata().getName();
         return unscheduled(status)
                 .or(() -> node(status).flatMap(PodTrouble::notRunning))
+                .or(() -> ofOthers(status))
                 .map(why -> new Trouble(name + " " + why.sentence(), why.isRefusal()));
     }
 
@@ -51,6 +53,24 @@ final class PodTrouble {
         return status.getContainerStatuses().stream()
                 .filter(container -> NodeContainer.NAME.equals(container.getName()))
                 .findFirst();
+    }
+
+    /// The containers of `spec.podTemplate`. What they say is no refusal of the node's configuration.
+    private static Optional<Trouble> ofOthers(PodStatus status) {
+        return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> !NodeContainer.NAME.equals(container.getName()) && !isDone(container))
+                .flatMap(container -> notRunning(container)
+                        .map(why -> new Trouble(
+                                "has a container " + container.getName() + " that " + why.sentence(), false))
+                        .stream())
+                .findFirst();
+    }
+
+    private static boolean isDone(ContainerStatus container) {
+        return Optional.ofNullable(container.getState())
+                .map(ContainerState::getTerminated)
+                .filter(ended -> ended.getExitCode() == 0)
+                .isPresent();
     }
 
     private static Optional<Trouble> notRunning(ContainerStatus container) {

@@ -23,7 +23,8 @@ final class SetHosts {
         Map<String, String> leaving = new HashMap<>();
         for (Pod pod : pods) {
             String node = pod.getMetadata().getName();
-            Optional<Host> host = Optional.ofNullable(pod.getSpec().getNodeName()).flatMap(hostNamed);
+            Optional<Host> host =
+                    Optional.ofNullable(pod.getSpec().getNodeName()).flatMap(hostNamed);
             // A cluster may copy the label to the pod, where an operator without the right to read hosts finds it.
             host.flatMap(Host::zone)
                     .or(() -> Optional.ofNullable(pod.getMetadata().getLabels().get(Host.ZONE_LABEL)))

@@ -90,7 +90,17 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         NodeClaims claims = new NodeClaims(client, sources, events, metrics);
         MasterSlices slices = new MasterSlices(client, sources.slices, metrics);
         Cluster cluster = new Cluster(
-                client, pods, claims, slices, sources.hosts, events, metrics, steadyClock, wallClock, dataNodeImage, coordinator);
+                client,
+                pods,
+                claims,
+                slices,
+                sources.hosts,
+                events,
+                metrics,
+                steadyClock,
+                wallClock,
+                dataNodeImage,
+                coordinator);
         parts = new Parts(
                 cluster, sources, new ChildObjects(client, sources, metrics), new PodCare(pods, events, wallClock));
         return sources.all();
@@ -158,16 +168,19 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         watched.secrets()
                 .refresh(set)
                 .forEach(lacking -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, lacking));
+        watched.secrets().announce(here.children().outsideAddress(set));
         TlsCare tls = watched.runtime().tls();
         tls.refresh(set);
         here.cluster().claims().tend(set);
         here.care().tend(set, watched.runtime().image(), tls.setup(set), watched.troubles());
+        watched.runtime().tryPod();
         watched.commands().see(set, steadyClock.instant());
         String image = watched.runtime().image();
         Instant next = watched.runtime().nextLook(watched.coordinator().settle());
         Instant now = steadyClock.instant();
         watched.commands().settle(set, watched.runtime().stored().getStatus(), now);
         watched.runtime().volumes().grow(set);
+        watched.snapshots().tend(set, watched.coordinator().glance());
         if (set.getSpec().hibernated()) {
             here.cluster().slices().forgetGoneMaster(set, here.cluster().pods().of(set));
         }

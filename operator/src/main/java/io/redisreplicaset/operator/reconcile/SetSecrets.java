@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.coordinator.ProfileStore;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.OutsideAddress;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.profile.Account;
@@ -51,6 +52,7 @@ final class SetSecrets implements ProfileStore {
     private @Nullable Secret ofProfile;
     private @Nullable Secret ofConnection;
     private Optional<String> authorities = Optional.empty();
+    private Optional<OutsideAddress> outside = Optional.empty();
     private Instant rereadAt = Instant.MIN;
 
     /// Why the last reading broke off. The wish may then be older than the profile, and is not acted on.
@@ -193,9 +195,14 @@ final class SetSecrets implements ProfileStore {
         authorities = latest.map(text -> text.isBlank() ? told.getOrDefault(TlsSecret.AUTHORITIES, "") : text);
     }
 
+    /// What the connection Secret tells clients outside of the cluster from now on.
+    void announce(Optional<OutsideAddress> latest) {
+        outside = latest;
+    }
+
     private Optional<Secret> wantedConnection() {
         return Optional.ofNullable(wish.passwords().get(Account.DEFAULT))
-                .map(text -> ConnectionSecret.of(set, text, authorities));
+                .map(text -> ConnectionSecret.of(set, text, authorities, outside));
     }
 
     @Override

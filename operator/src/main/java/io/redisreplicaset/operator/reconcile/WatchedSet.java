@@ -20,6 +20,7 @@ final class WatchedSet implements AutoCloseable {
     private final SetSecrets secrets;
     private final Commands commands;
     private final KubernetesSetRuntime runtime;
+    private final SnapshotCommand snapshots;
     private final Map<String, String> troubles = new HashMap<>();
     private volatile @Nullable SetCoordinator coordinator;
     private @Nullable RedisReplicaSetSpec lastAccepted;
@@ -31,6 +32,7 @@ final class WatchedSet implements AutoCloseable {
         this.secrets = new SetSecrets(set, cluster.client(), cluster.steadyClock(), cluster.metrics());
         this.commands = new Commands(cluster.client(), cluster.events(), cluster.metrics());
         this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands);
+        this.snapshots = new SnapshotCommand(reference, cluster, runtime, commands, wake);
     }
 
     SetReference reference() {
@@ -43,6 +45,10 @@ final class WatchedSet implements AutoCloseable {
 
     Commands commands() {
         return commands;
+    }
+
+    SnapshotCommand snapshots() {
+        return snapshots;
     }
 
     /// What was told of its pods that do not run.
@@ -87,6 +93,7 @@ final class WatchedSet implements AutoCloseable {
 
     /// Looks away: no connection to any node is left.
     void rest() {
+        snapshots.cancel();
         SetCoordinator present = coordinator;
         coordinator = null;
         if (present != null) {

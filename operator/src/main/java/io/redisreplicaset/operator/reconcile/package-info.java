@@ -30,9 +30,11 @@
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |
 /// | `VolumeCare` | lets volumes grow, and tells when one is nearly full |
+/// | `SnapshotCommand`, `SnapshotStore` | the annotation that asks for a VolumeSnapshot; those of a namespace |
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |
 /// | `PodNodes`, `PodTrouble` | a pod as a node; why it does not run |
 /// | `HostEvents`, `Host`, `SetHosts` | watches the cluster's nodes; what is kept of one; those under one set |
+/// | `PodTrial` | whether the API server would take the next pod |
 /// | `PodCare` | what is done to pods without asking the failover machine |
 /// | `Commands`, `SwitchoverCommand` | annotations that are carried out once; the one that asks for another master |
 /// | `SetEventSources`, `PodEvents` | what is watched besides the sets; the pods among it |

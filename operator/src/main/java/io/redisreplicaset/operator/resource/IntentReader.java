@@ -34,13 +34,20 @@ public final class IntentReader {
                 OptionalInt.empty(),
                 spec.topology().type(),
                 Duration.ofMillis(spec.failover().detectionTimeoutMillis()),
-                spec.persistence().enabled() ? Disks.VOLUMES : Disks.IN_THE_POD,
+                disks(set),
                 spec.failover().enabled(),
                 revision,
                 annotation(set, SWITCHOVER_TO).filter(nodeNames(set)::contains),
                 allowedEpoch(set),
                 !spec.config().isEmpty(),
                 UpkeepReader.upkeep(set, revision));
+    }
+
+    private static Disks disks(RedisReplicaSet set) {
+        if (!set.getSpec().persistence().enabled()) {
+            return Disks.IN_THE_POD;
+        }
+        return set.restoresVolumeSnapshot() ? Disks.RESTORED_VOLUMES : Disks.VOLUMES;
     }
 
     /// What is wrong with the annotations; such a command is as good as not given.

@@ -40,6 +40,7 @@ final class UpkeepReader {
         return new UpdatePace(
                 isApproved,
                 Duration.ofSeconds(update.stabilizationSeconds()),
-                lag == null ? Long.MAX_VALUE : lag.longValue());
+                lag == null ? Long.MAX_VALUE : lag.longValue(),
+                Optional.empty());
     }
 }

@@ -5,6 +5,9 @@ public enum Disks {
     /// They outlive the nodes, and the data is meant to last.
     VOLUMES,
 
+    /// The same, of a set that has yet to begin: one of them is a copy of a volume of another set.
+    RESTORED_VOLUMES,
+
     /// Of a cache on this machine: they outlive the processes, and may be removed.
     FOLDERS,
 
@@ -19,6 +22,6 @@ public enum Disks {
 
     /// The user can do without the data: where all of it is lost, nobody needs to be asked.
     boolean holdCache() {
-        return this != VOLUMES;
+        return this == FOLDERS || this == IN_THE_POD;
     }
 }

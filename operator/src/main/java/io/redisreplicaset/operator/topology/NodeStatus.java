@@ -77,36 +77,6 @@ public record NodeStatus(
         peers = List.copyOf(peers);
     }
 
-    /// Of a node without TLS.
-    public NodeStatus(
-            String nodeId,
-            String runId,
-            NodeRole role,
-            long epoch,
-            Promise promise,
-            History history,
-            Writes writes,
-            Link link,
-            Disk disk,
-            boolean shuttingDown,
-            int priority,
-            List<PeerReport> peers) {
-        this(
-                nodeId,
-                runId,
-                role,
-                epoch,
-                promise,
-                history,
-                writes,
-                link,
-                disk,
-                shuttingDown,
-                priority,
-                peers,
-                Certificates.NONE);
-    }
-
     public long promisedEpoch() {
         return promise.epoch;
     }

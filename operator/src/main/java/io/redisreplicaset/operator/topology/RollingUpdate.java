@@ -30,6 +30,10 @@ final class RollingUpdate {
             // Also where the user has gone back to the revision before: then there is nothing left to do.
             return updatingTo.isPresent() ? completion(view) : new Plan(List.of(), Optional.empty());
         }
+        Optional<String> hold = pace(view).hold();
+        if (hold.isPresent()) {
+            return new Plan(List.of(Action.emit(Reason.ROLLING_UPDATE_HALTED, hold.get())), Optional.empty());
+        }
         if (!updatingTo.equals(Optional.of(view.intent().revision()))) {
             return start(view, outdated.size());
         }
@@ -43,6 +47,7 @@ final class RollingUpdate {
     /// The replica whose turn it is to be replaced; it needs no vote any more.
     static Optional<ObservedNode> nextReplica(ClusterView view) {
         return outdated(view).stream()
+                .filter(_ -> pace(view).hold().isEmpty())
                 .filter(node -> !view.record().isMaster(node.name()))
                 .filter(node -> !view.intent().fences(node.name()))
                 .findFirst();

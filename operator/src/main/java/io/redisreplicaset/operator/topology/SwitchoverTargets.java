@@ -29,8 +29,8 @@ public final class SwitchoverTargets {
     }
 
     /// The one that suits best: first one whose disk takes writes, since a master must save; then one that could
-    /// apply all that came, one whose host stays, one of the current revision, then by priority, then one that has run
-    /// for a while, then the lowest ordinal. Offsets do not matter here, since the switchover waits until they meet.
+    /// apply all that came, one whose host stays, one of the current revision, then by priority, then one that has
+    /// run for a while, then the lowest ordinal. Offsets do not matter: the switchover waits until they meet.
     public static Optional<Voter> best(ClusterView view) {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) ->

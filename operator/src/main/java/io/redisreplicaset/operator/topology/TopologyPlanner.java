@@ -194,7 +194,8 @@ public final class TopologyPlanner {
                         node.name() + " promised a later epoch than the master's"));
     }
 
-    /// A master that is about to end, or whose host is, or whose disk takes no writes, or that the user wants elsewhere.
+    /// A master that is about to end, or whose host is, or whose disk takes no writes, or that the user wants
+    /// elsewhere.
     private static Optional<Wish> relief(ClusterView view, ObservedNode master) {
         boolean isLeaving = master.deleting()
                 || view.fresh(master).filter(NodeStatus::shuttingDown).isPresent();
@@ -249,8 +250,8 @@ public final class TopologyPlanner {
                                 + status.disk().error()));
     }
 
-    /// A cordon or a taint comes seconds to minutes before the end of the pod, and a reclaimed machine may not wait for
-    /// a signal to be handled. An updated master never hands back to an outdated node: the update would undo that.
+    /// A cordon or a taint comes well before the end of the pod, and a reclaimed machine may not wait for a signal to
+    /// be handled. An updated master never hands back to an outdated node: the update would undo that.
     private static Optional<Wish> reliefFromLeavingHost(ClusterView view, ObservedNode master) {
         Hosts hosts = view.observed().hosts();
         String revision = view.intent().revision();
@@ -263,7 +264,8 @@ public final class TopologyPlanner {
                         target.revision().equals(revision) || !master.revision().equals(revision))
                 .map(_ -> new Wish.Switchover(
                         Optional.empty(),
-                        "the host of " + master.name() + " is about to go: " + hosts.leaving().get(master.name())));
+                        "the host of " + master.name() + " is about to go: "
+                                + hosts.leaving().get(master.name())));
     }
 
     private static Optional<Wish> scaledAwayMaster(ClusterView view, ObservedNode master) {

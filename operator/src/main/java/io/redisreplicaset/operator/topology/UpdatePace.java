@@ -10,8 +10,9 @@ import java.util.Optional;
 /// @param masterIsApproved the master's node may be replaced by the wanted revision
 /// @param stabilization how long the other nodes must have been ready
 /// @param maxLagBytes how far the other nodes may be behind the master
-public record UpdatePace(boolean masterIsApproved, Duration stabilization, long maxLagBytes) {
-    public static final UpdatePace DEFAULT = new UpdatePace(true, Deadlines.STABLE, Long.MAX_VALUE);
+/// @param hold why no node may be replaced at all
+public record UpdatePace(boolean masterIsApproved, Duration stabilization, long maxLagBytes, Optional<String> hold) {
+    public static final UpdatePace DEFAULT = new UpdatePace(true, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
 
     boolean lags(ClusterView view, NodeStatus replica) {
         return view.servingMaster()

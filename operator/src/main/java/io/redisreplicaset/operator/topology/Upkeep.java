@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.topology;
 
+import java.util.Optional;
 import java.util.Set;
 
 /// What the user wants of a set from day to day. Nothing of it changes who may be elected.
@@ -15,5 +16,11 @@ public record Upkeep(int maxFanOut, UpdatePace pace, Set<String> fencedNodes, bo
             throw new IllegalArgumentException("maxFanOut: wanted 1 or more, got " + maxFanOut);
         }
         fencedNodes = Set.copyOf(fencedNodes);
+    }
+
+    public Upkeep withUpdateHeld(String why) {
+        UpdatePace held =
+                new UpdatePace(pace.masterIsApproved(), pace.stabilization(), pace.maxLagBytes(), Optional.of(why));
+        return new Upkeep(maxFanOut, held, fencedNodes, hibernated);
     }
 }

@@ -58,7 +58,10 @@ final class Upstreams {
             case CHAIN -> new TreeLayout(master.name(), replicas, 1, Hosts.UNKNOWN);
             case TREE ->
                 new TreeLayout(
-                        master.name(), replicas, view.intent().upkeep().maxFanOut(), view.observed().hosts());
+                        master.name(),
+                        replicas,
+                        view.intent().upkeep().maxFanOut(),
+                        view.observed().hosts());
         };
     }
 

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What the generator leaves undone: it sorts the columns, writes bounds as `9.0`, knows no integer formats and no list
@@ -24,6 +25,9 @@ final class CrdPolish {
     /// Lists whose elements have an identity, so that two writers do not overwrite one another's elements.
     private static final Map<String, String> LIST_KEYS =
             Map.of("conditions", "type", "nodes", "name", "members", "nodeId", "users", "name");
+
+    /// Those of `spec.podTemplate` in which a name stands once.
+    private static final Set<String> NAMED_LISTS = Set.of("containers", "initContainers", "volumes", "env");
 
     private static final int BORROWED_ITEMS = 64;
     private static final int BORROWED_ENTRIES = 64;
@@ -96,6 +100,7 @@ final class CrdPolish {
             schema(values, argument(type, 1));
             return;
         }
+        OpenTypes.cut(schema, rawClass(type));
         boolean isBorrowed = rawClass(type).getName().startsWith("io.fabric8.");
         for (var property : schema.path("properties").properties()) {
             ObjectNode below = (ObjectNode) property.getValue();
@@ -121,7 +126,7 @@ final class CrdPolish {
         if (!"array".equals(schema.path("type").asText())) {
             return;
         }
-        String key = LIST_KEYS.get(name);
+        String key = NAMED_LISTS.contains(name) ? "name" : LIST_KEYS.get(name);
         if (key != null) {
             schema.put("x-kubernetes-list-type", "map");
             schema.putArray("x-kubernetes-list-map-keys").add(key);

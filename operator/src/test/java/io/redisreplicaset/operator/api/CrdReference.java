@@ -16,7 +16,14 @@ final class CrdReference {
             """;
 
     /// Their fields are those of a pod, and Kubernetes' own documentation has them.
-    private static final Set<String> AS_IN_A_POD = Set.of("spec.affinity", "spec.tolerations");
+    private static final Set<String> AS_IN_A_POD = Set.of(
+            "spec.affinity",
+            "spec.tolerations",
+            "spec.podTemplate.containers",
+            "spec.podTemplate.initContainers",
+            "spec.podTemplate.volumes",
+            "spec.podTemplate.volumeMounts",
+            "spec.podTemplate.env");
 
     private CrdReference() {}
 

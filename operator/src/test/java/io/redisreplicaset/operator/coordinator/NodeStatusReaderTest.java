@@ -61,7 +61,8 @@ final class NodeStatusReaderTest {
                         100,
                         List.of(
                                 new PeerReport("cache-0", "10.0.0.1:6379", "disk-0", true, 12, 4),
-                                new PeerReport("cache-2", "10.0.0.3:6379", "", false, -1, 0)))));
+                                new PeerReport("cache-2", "10.0.0.3:6379", "", false, -1, 0)),
+                        NodeStatus.Certificates.NONE)));
     }
 
     @Test
@@ -134,7 +135,8 @@ final class NodeStatusReaderTest {
                         new NodeStatus.Disk(true, "", false, 100, DiskSpace.UNKNOWN),
                         false,
                         100,
-                        List.of()));
+                        List.of(),
+                        NodeStatus.Certificates.NONE));
     }
 
     static List<String> fieldsThatMatter() {

@@ -73,7 +73,7 @@ final class DesiredObjectsIT {
     @Test
     void what_the_api_server_fills_in_is_no_difference() throws IOException {
         RedisReplicaSet set = SampleObjectsTest.read(sample());
-        Pod wanted = NodePods.pod(set, 7, NodeRole.REPLICA, SampleObjectsTest.IMAGE);
+        Pod wanted = SampleObjectsTest.pod(set, 7, NodeRole.REPLICA, SampleObjectsTest.IMAGE);
 
         Pod actual = client().resource(wanted).create();
 
@@ -82,7 +82,7 @@ final class DesiredObjectsIT {
 
     @Test
     void the_namespace_would_refuse_a_pod_with_more_rights() throws IOException {
-        Pod pod = NodePods.pod(SampleObjectsTest.read(sample()), 8, NodeRole.REPLICA, SampleObjectsTest.IMAGE);
+        Pod pod = SampleObjectsTest.pod(SampleObjectsTest.read(sample()), 8, NodeRole.REPLICA, SampleObjectsTest.IMAGE);
         Pod withMore = new PodBuilder(pod)
                 .editSpec()
                 .editFirstContainer()

@@ -22,7 +22,7 @@ final class MasterSliceTest {
     }
 
     private Pod pod(int ordinal, String address) {
-        return new PodBuilder(NodePods.pod(set, ordinal, NodeRole.REPLICA, "image"))
+        return new PodBuilder(SampleObjectsTest.pod(set, ordinal, NodeRole.REPLICA, "image"))
                 .editMetadata()
                 .withUid("uid-" + ordinal + "-" + address)
                 .addToLabels("topology.kubernetes.io/zone", "north")
@@ -39,7 +39,7 @@ final class MasterSliceTest {
     @Test
     void belongs_to_the_masters_service_and_is_the_operators_to_write() {
         Service service = NodeServices.master(set);
-        EndpointSlice slice = MasterSlice.of(set, pod(1, "10.0.0.1"), 7);
+        EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         assertThat(service.getSpec().getSelector()).isEmpty();
         assertThat(slice.getMetadata().getLabels())
@@ -56,7 +56,7 @@ final class MasterSliceTest {
 
     @Test
     void leads_to_the_pods_port_for_clients_of_the_master() {
-        EndpointSlice slice = MasterSlice.of(set, pod(1, "10.0.0.1"), 7);
+        EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         assertThat(slice.getAddressType()).isEqualTo("IPv4");
         assertThat(slice.getPorts().getFirst().getPort()).isEqualTo(6378);
@@ -80,17 +80,17 @@ final class MasterSliceTest {
                 .endSpec()
                 .build();
 
-        assertThat(MasterSlice.of(set, old, 7).getPorts().getFirst().getPort()).isEqualTo(6379);
+        assertThat(slice(old, 7).getPorts().getFirst().getPort()).isEqualTo(6379);
     }
 
     @Test
     void knows_addresses_of_both_kinds() {
-        assertThat(MasterSlice.of(set, pod(1, "fd00::7"), 7).getAddressType()).isEqualTo("IPv6");
+        assertThat(slice(pod(1, "fd00::7"), 7).getAddressType()).isEqualTo("IPv6");
     }
 
     @Test
     void leads_nowhere_when_the_pod_has_another_address() {
-        EndpointSlice slice = MasterSlice.of(set, pod(1, "10.0.0.1"), 7);
+        EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         assertThat(MasterSlice.leadsTo(slice, List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.1"))))
                 .contains("cache-1");
@@ -102,7 +102,7 @@ final class MasterSliceTest {
 
     @Test
     void an_epoch_that_somebody_took_away_is_the_lowest() {
-        EndpointSlice slice = MasterSlice.of(set, pod(1, "10.0.0.1"), 7);
+        EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
 
         slice.getMetadata().setAnnotations(null);
 
@@ -112,7 +112,7 @@ final class MasterSliceTest {
     @Test
     void stays_where_somebody_who_knows_of_a_later_epoch_has_led_it() {
         List<Pod> pods = List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.1"));
-        EndpointSlice slice = MasterSlice.of(set, pods.get(1), 7);
+        EndpointSlice slice = slice(pods.get(1), 7);
 
         assertThat(MasterSlice.stays(slice, pods.get(0), pods, 6)).isTrue();
         assertThat(MasterSlice.stays(slice, pods.get(0), pods, 7)).isFalse();
@@ -122,9 +122,34 @@ final class MasterSliceTest {
     /// The set's status was lost, and with it the epochs that nobody became master of.
     @Test
     void no_epoch_keeps_clients_at_a_pod_that_is_gone() {
-        EndpointSlice slice = MasterSlice.of(set, pod(1, "10.0.0.1"), 7);
+        EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);
         List<Pod> pods = List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.2"));
 
         assertThat(MasterSlice.stays(slice, pods.get(0), pods, 6)).isFalse();
+    }
+
+    @Test
+    void a_pod_with_two_addresses_has_a_slice_for_each() {
+        Pod pod = pod(1, "10.0.0.1")
+                .edit()
+                .editStatus()
+                .addNewPodIP("10.0.0.1")
+                .addNewPodIP("fd00::1")
+                .endStatus()
+                .build();
+
+        List<EndpointSlice> slices = MasterSlice.of(set, pod, 7);
+
+        assertThat(slices)
+                .extracting(slice -> slice.getMetadata().getName() + " " + slice.getAddressType() + " "
+                        + slice.getEndpoints().getFirst().getAddresses())
+                .containsExactly("cache-master IPv4 [10.0.0.1]", "cache-master-secondary IPv6 [fd00::1]");
+        assertThat(slices)
+                .allSatisfy(slice ->
+                        assertThat(MasterSlice.leadsTo(slice, List.of(pod))).contains("cache-1"));
+    }
+
+    private EndpointSlice slice(Pod pod, long epoch) {
+        return MasterSlice.of(set, pod, epoch).getFirst();
     }
 }

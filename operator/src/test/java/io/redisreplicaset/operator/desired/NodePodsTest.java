@@ -218,7 +218,7 @@ final class NodePodsTest {
     }
 
     private static Pod pod(String spec, int ordinal, NodeRole role) {
-        return NodePods.pod(SpecYaml.set("cache", spec), ordinal, role, IMAGE);
+        return SampleObjectsTest.pod(SpecYaml.set("cache", spec), ordinal, role, IMAGE);
     }
 
     private static Container container(String spec) {

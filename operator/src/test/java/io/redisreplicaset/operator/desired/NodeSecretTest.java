@@ -83,7 +83,7 @@ final class NodeSecretTest {
         RedisReplicaSet set = SpecYaml.set("cache", "{}");
         set.getMetadata().setNamespace("shop");
 
-        Secret secret = ConnectionSecret.of(set, "a@b/ä 1", Optional.empty());
+        Secret secret = ConnectionSecret.of(set, "a@b/ä 1", Optional.empty(), Optional.empty());
 
         assertThat(secret.getData())
                 .containsOnlyKeys("type", "provider", "host", "port", "username", "password", "uri", "sentinels");

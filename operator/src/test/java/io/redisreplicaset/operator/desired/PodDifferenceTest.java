@@ -88,7 +88,7 @@ final class PodDifferenceTest {
 
     @Test
     void another_role_is_a_label() {
-        Pod wanted = NodePods.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.FENCED, "image");
+        Pod wanted = SampleObjectsTest.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.FENCED, "image");
 
         assertThat(PodDifference.between(wanted, pod("{}")))
                 .isEqualTo(new PodDifference.Relabel(Map.of("redisreplicaset.io/role", "fenced"), Map.of()));
@@ -144,6 +144,6 @@ final class PodDifferenceTest {
     }
 
     private static Pod pod(String spec) {
-        return NodePods.pod(SpecYaml.set("cache", spec), 0, NodeRole.MASTER, "image");
+        return SampleObjectsTest.pod(SpecYaml.set("cache", spec), 0, NodeRole.MASTER, "image");
     }
 }

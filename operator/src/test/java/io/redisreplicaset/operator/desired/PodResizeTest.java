@@ -17,7 +17,7 @@ final class PodResizeTest {
     private final Pod running = with(pod(FIRST), "Ready", "");
 
     private static Pod pod(String spec) {
-        return NodePods.pod(SpecYaml.set("cache", spec), 0, NodeRole.MASTER, "image");
+        return SampleObjectsTest.pod(SpecYaml.set("cache", spec), 0, NodeRole.MASTER, "image");
     }
 
     private static Pod with(Pod pod, String condition, String reason) {

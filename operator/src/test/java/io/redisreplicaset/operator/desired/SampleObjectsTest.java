@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.Manifest;
@@ -65,7 +66,7 @@ final class SampleObjectsTest {
     /// Everything that a set has, with one of its nodes, and without the Secret, which is drawn.
     static List<HasMetadata> objects(RedisReplicaSet set, NodeRole role, int ordinal) {
         List<HasMetadata> objects = new ArrayList<>();
-        objects.add(NodePods.pod(set, ordinal, role, IMAGE));
+        objects.add(pod(set, ordinal, role, IMAGE));
         NodeVolumes.claim(set, ordinal).ifPresent(objects::add);
         objects.addAll(NodeServices.all(set));
         objects.add(NodeAccount.account(set));
@@ -74,5 +75,10 @@ final class SampleObjectsTest {
             objects.add(IngressPolicy.policy(set, Optional.of("redisreplicaset-system")));
         }
         return objects;
+    }
+
+    /// Of a set that has the TLS that it asks for.
+    static Pod pod(RedisReplicaSet set, int ordinal, NodeRole role, String image) {
+        return NodePods.pod(set, ordinal, role, image, TlsSetup.wantedBy(set.getSpec()));
     }
 }

@@ -115,19 +115,20 @@ final class TlsSetupTest {
     @Test
     void until_the_way_begins_a_pod_is_that_of_a_set_without_tls() {
         assertThat(pod(TlsSetup.PLAIN))
-                .isEqualTo(NodePods.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.MASTER, "image"));
+                .isEqualTo(SampleObjectsTest.pod(SpecYaml.set("cache", "{}"), 0, NodeRole.MASTER, "image"));
     }
 
     @Test
     void another_secret_is_the_same_pod() {
         RedisReplicaSet other = SpecYaml.set("cache", "tls: {secretName: mine, caSecretName: ours}");
 
-        assertThat(NodePods.pod(other, 0, NodeRole.MASTER, "image")).isEqualTo(pod(in(REQUIRED)));
+        assertThat(SampleObjectsTest.pod(other, 0, NodeRole.MASTER, "image")).isEqualTo(pod(in(REQUIRED)));
     }
 
     @Test
     void the_certificate_and_the_connection_secret_name_the_same_host() {
-        Map<String, String> told = TlsSecret.files(ConnectionSecret.of(SET, "secret", Optional.of("the CA")));
+        Map<String, String> told =
+                TlsSecret.files(ConnectionSecret.of(SET, "secret", Optional.of("the CA"), Optional.empty()));
 
         assertThat(told).containsEntry("ca.crt", "the CA").containsEntry("ssl", "true");
         assertThat(told.get("uri")).startsWith("rediss://default:secret@");

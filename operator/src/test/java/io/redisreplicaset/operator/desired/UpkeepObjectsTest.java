@@ -2,9 +2,11 @@ package io.redisreplicaset.operator.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.api.SpecYaml;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,6 +32,9 @@ final class UpkeepObjectsTest {
                                 "topology: {zoneSpread: Preferred}",
                                 "topology: {zoneSpread: Required}",
                                 "podTemplate: {priorityClassName: a}",
+                                "podTemplate: {containers: [{name: a, image: b}]}",
+                                "podTemplate: {containers: [{name: a, image: b, args: [c]}]}",
+                                "podTemplate: {env: [{name: a, value: b}]}",
                                 "podTemplate: {imagePullSecrets: [a]}")
                         .map(UpkeepObjectsTest::revision))
                 .doesNotHaveDuplicates();
@@ -41,7 +46,7 @@ final class UpkeepObjectsTest {
                 "cache",
                 "podTemplate: {priorityClassName: a, runtimeClassName: b, schedulerName: c, imagePullSecrets: [d]}");
 
-        PodSpec pod = NodePods.pod(set, 0, NodeRole.REPLICA, "node:1").getSpec();
+        PodSpec pod = SampleObjectsTest.pod(set, 0, NodeRole.REPLICA, "node:1").getSpec();
 
         assertThat(List.of(
                         pod.getPriorityClassName(),
@@ -58,5 +63,33 @@ final class UpkeepObjectsTest {
         assertThat(GracePeriod.warning(SpecYaml.spec(large)).orElseThrow()).contains("wanted 91 ", "got 30");
         assertThat(GracePeriod.warning(SpecYaml.spec(large + "terminationGracePeriodSeconds: 91")))
                 .isEmpty();
+        assertThat(GracePeriod.warning(SpecYaml.spec(large + "config: {maxmemory: 6GB}"))
+                        .orElseThrow())
+                .contains("wanted 132 ", "6144 MiB");
+    }
+
+    /// The rules are in a package that knows nothing of pods: a volume, port or variable that is added to one must be
+    /// added to them.
+    @Test
+    void all_that_the_operator_puts_into_a_pod_is_refused_in_a_template() {
+        RedisReplicaSet set = SpecYaml.set("cache", "{tls: {}, resources: {limits: {memory: 1Gi}}}");
+        PodSpec pod = SampleObjectsTest.pod(set, 0, NodeRole.REPLICA, "node:1").getSpec();
+        Container node = pod.getContainers().getFirst();
+
+        assertThat(Stream.of(
+                                Stream.of("containers: [{name: " + node.getName() + ", image: a}]"),
+                                pod.getVolumes().stream().map(volume -> "volumes: [{name: " + volume.getName() + "}]"),
+                                node.getEnv().stream().map(variable -> "env: [{name: " + variable.getName() + "}]"),
+                                node.getPorts().stream()
+                                        .map(port -> "containers: [{name: a, image: a, ports: [{containerPort: "
+                                                + port.getContainerPort() + "}]}]"),
+                                node.getVolumeMounts().stream()
+                                        .map(mount -> "volumes: [{name: a}], volumeMounts: [{name: a, mountPath: "
+                                                + mount.getMountPath() + "}]"))
+                        .flatMap(templates -> templates))
+                .allSatisfy(template -> assertThat(
+                                SpecRules.problems(SpecYaml.spec("podTemplate: {" + template + "}"), null))
+                        .as(template)
+                        .hasSize(1));
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A tree of seven real nodes under a writer. `-Dtree.rounds=30` is the long form.
+/// A tree of seven real nodes under a writer. `make tree-kills` is the long form.
 final class LocalTreeIT {
     private static final int ROUNDS = Integer.getInteger("tree.rounds", 1);
     private static final int NODES = 7;

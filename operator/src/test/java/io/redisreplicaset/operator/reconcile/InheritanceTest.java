@@ -75,6 +75,19 @@ final class InheritanceTest {
                 .isEqualTo(new Inheritance.Nothing());
     }
 
+    @Test
+    void a_snapshot_is_restored_only_where_there_are_no_volumes() {
+        RedisReplicaSet wish =
+                SpecYaml.set("vault", "persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: monday}");
+
+        assertThat(Inheritance.of(wish, List.of())).isEqualTo(new Inheritance.Snapshot("monday"));
+        assertThat(Inheritance.of(wish, List.of(claim("data-vault-1", "old"))))
+                .isEqualTo(new Inheritance.Volumes("old"));
+        assertThat(Inheritance.of(
+                        wish, List.of(claim("data-vault-0", wish.getMetadata().getUid()))))
+                .isEqualTo(new Inheritance.Nothing());
+    }
+
     private static PersistentVolumeClaim claim(String name, String setId) {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class PodNodesTest {
     @Test
     void a_running_pod_is_a_node_with_an_address() {
-        assertThat(PodNodes.node(TestPods.running("cache-1")))
+        assertThat(node(TestPods.running("cache-1")))
                 .isEqualTo(new RuntimeNode(
                         "cache-1",
                         Optional.of(new Address("10.244.0.7", 6379)),
@@ -27,7 +27,7 @@ final class PodNodesTest {
 
     @Test
     void a_pod_that_was_just_made_is_a_node_without_one() {
-        RuntimeNode node = PodNodes.node(TestPods.created("cache-1"));
+        RuntimeNode node = node(TestPods.created("cache-1"));
 
         assertThat(node.address()).isEmpty();
         assertThat(node.ready()).isFalse();
@@ -45,20 +45,20 @@ final class PodNodesTest {
                 .endStatus()
                 .build();
 
-        assertThat(PodNodes.node(again).incarnation())
-                .isNotEqualTo(PodNodes.node(TestPods.running("cache-1")).incarnation());
+        assertThat(node(again).incarnation())
+                .isNotEqualTo(node(TestPods.running("cache-1")).incarnation());
     }
 
     @Test
     void a_pod_on_a_host_that_is_not_heard_from_is_not_ready() {
         Pod lost = TestPods.withReady(TestPods.running("cache-1"), "Unknown");
 
-        assertThat(PodNodes.node(lost).ready()).isFalse();
+        assertThat(node(lost).ready()).isFalse();
     }
 
     @Test
     void a_pod_that_is_being_deleted_keeps_its_address() {
-        RuntimeNode node = PodNodes.node(TestPods.deleting(TestPods.running("cache-1"), "2026-11-25T12:00:30Z"));
+        RuntimeNode node = node(TestPods.deleting(TestPods.running("cache-1"), "2026-11-25T12:00:30Z"));
 
         assertThat(node.deleting()).isTrue();
         assertThat(node.address()).isPresent();
@@ -74,8 +74,8 @@ final class PodNodesTest {
                 .build();
 
         assertThat(PodNodes.hasEnded(evicted)).isTrue();
-        assertThat(PodNodes.node(evicted).address()).isEmpty();
-        assertThat(PodNodes.node(evicted).ready()).isFalse();
+        assertThat(node(evicted).address()).isEmpty();
+        assertThat(node(evicted).ready()).isFalse();
     }
 
     @Test
@@ -86,7 +86,7 @@ final class PodNodesTest {
                 .endMetadata()
                 .build();
 
-        assertThat(PodNodes.node(odd).label()).isEmpty();
+        assertThat(node(odd).label()).isEmpty();
     }
 
     @Test
@@ -98,5 +98,23 @@ final class PodNodesTest {
         assertThat(PodNodes.isNodeOf("cache", TestPods.SET_UID, TestPods.running("cache-debug")))
                 .isFalse();
         assertThat(PodNodes.isNodeOf("cach", TestPods.SET_UID, pod)).isFalse();
+    }
+
+    @Test
+    void a_sidecar_that_fails_counts_only_against_a_replica_of_the_wanted_revision() {
+        Pod pod = TestPods.withReady(TestPods.running("cache-1"), "False");
+        pod.getStatus().getContainerStatuses().getFirst().setReady(true);
+        assertThat(PodNodes.node(pod, "next").ready()).as("its host is lost").isFalse();
+
+        pod.getStatus().getConditions().getFirst().setReason("ContainersNotReady");
+        assertThat(PodNodes.node(pod, "abc").ready()).isFalse();
+        assertThat(PodNodes.node(pod, "next").ready()).isTrue();
+
+        pod.getMetadata().getLabels().put("redisreplicaset.io/role", "master");
+        assertThat(PodNodes.node(pod, "abc").ready()).isTrue();
+    }
+
+    private static RuntimeNode node(Pod pod) {
+        return PodNodes.node(pod, "abc");
     }
 }

@@ -39,6 +39,31 @@ final class PodTroubleTest {
     }
 
     @Test
+    void a_container_of_the_template_is_named_unless_it_has_done_its_work() {
+        Pod pod = waiting("PodInitializing", null);
+        var failed = crashed("CrashLoopBackOff", 2, "Error", "no route")
+                .getStatus()
+                .getContainerStatuses()
+                .getFirst();
+        pod.getStatus()
+                .getInitContainerStatuses()
+                .add(failed.edit()
+                        .withName("done")
+                        .withNewState()
+                        .withNewTerminated()
+                        .withExitCode(0)
+                        .endTerminated()
+                        .endState()
+                        .build());
+        assertThat(trouble(pod)).isEmpty();
+
+        pod.getStatus()
+                .getInitContainerStatuses()
+                .add(failed.edit().withName("warm").build());
+        assertThat(trouble(pod)).contains("cache-1 has a container warm that ended with code 2: no route");
+    }
+
+    @Test
     void a_node_that_needs_more_memory_than_it_may_have_says_so() {
         assertThat(trouble(crashed("CrashLoopBackOff", 137, "OOMKilled", "saved a snapshot")))
                 .contains("cache-1 was ended by signal 9, OOMKilled");

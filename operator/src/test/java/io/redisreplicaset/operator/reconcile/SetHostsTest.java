@@ -45,7 +45,8 @@ final class SetHostsTest {
                 .allSatisfy(toleration ->
                         assertThat(leaving(RECLAIM, toleration)).containsEntry("cache-0", "h has the taint spot"));
         assertThat(List.of("{operator: Exists}", "{key: spot, value: soon, effect: NoExecute}"))
-                .allSatisfy(toleration -> assertThat(leaving(RECLAIM, toleration)).isEmpty());
+                .allSatisfy(
+                        toleration -> assertThat(leaving(RECLAIM, toleration)).isEmpty());
     }
 
     @Test

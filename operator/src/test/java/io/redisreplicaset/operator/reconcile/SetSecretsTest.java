@@ -52,7 +52,7 @@ final class SetSecretsTest {
 
     @Test
     void a_hand_made_connection_secret_is_told_of_and_not_waited_for() {
-        Secret foreign = ConnectionSecret.of(set, "theirs", Optional.empty());
+        Secret foreign = ConnectionSecret.of(set, "theirs", Optional.empty(), Optional.empty());
         foreign.getMetadata().setOwnerReferences(List.of());
         stored.put("cache-connection", foreign);
         SetSecrets secrets = ofANewOperator();

@@ -241,7 +241,8 @@ public final class SceneNode {
                 new NodeStatus.Disk(canPromise, diskError, false, savedPercent, DiskSpace.UNKNOWN),
                 false,
                 100,
-                peers());
+                peers(),
+                NodeStatus.Certificates.NONE);
     }
 
     private List<PeerReport> peers() {

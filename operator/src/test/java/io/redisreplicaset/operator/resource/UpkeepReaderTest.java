@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.topology.UpdatePace;
 import io.redisreplicaset.operator.topology.Upkeep;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ final class UpkeepReaderTest {
                 SpecYaml.set("cache", "update: {master: Supervised, stabilizationSeconds: 9, maxLagBytes: 5}");
         set.getMetadata().setAnnotations(Map.of("redisreplicaset.io/approve-master-update", "r1"));
 
-        assertThat(UpkeepReader.upkeep(set, "r1").pace()).isEqualTo(new UpdatePace(true, Duration.ofSeconds(9), 5));
+        assertThat(UpkeepReader.upkeep(set, "r1").pace())
+                .isEqualTo(new UpdatePace(true, Duration.ofSeconds(9), 5, Optional.empty()));
         assertThat(UpkeepReader.upkeep(set, "r2").pace().masterIsApproved()).isFalse();
     }
 

@@ -40,7 +40,8 @@ final class NodeStatusOf {
                         DiskSpace.UNKNOWN),
                 status.shuttingDown(),
                 PRIORITY,
-                status.peers().stream().map(NodeStatusOf::peer).toList());
+                status.peers().stream().map(NodeStatusOf::peer).toList(),
+                NodeStatus.Certificates.NONE);
         return sim.mutation().told(told, sim.intent());
     }
 

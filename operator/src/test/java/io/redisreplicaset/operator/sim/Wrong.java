@@ -259,6 +259,7 @@ enum Wrong implements Mutation {
                 told.disk(),
                 told.shuttingDown(),
                 told.priority(),
-                told.peers());
+                told.peers(),
+                NodeStatus.Certificates.NONE);
     }
 }

@@ -13,7 +13,9 @@ final class LeavingHostsTest {
         SetSketch set = SetSketch.running(3);
         set.hosts = new Hosts(
                 Map.of(),
-                IntStream.of(ordinals).boxed().collect(Collectors.toMap(SetSketch::name, i -> "h" + i + " is cordoned")));
+                IntStream.of(ordinals)
+                        .boxed()
+                        .collect(Collectors.toMap(SetSketch::name, i -> "h" + i + " is cordoned")));
         return set;
     }
 

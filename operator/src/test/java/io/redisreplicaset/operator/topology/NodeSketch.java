@@ -200,7 +200,8 @@ public final class NodeSketch {
                 new NodeStatus.Disk(canPromise, diskError, awaitsDisk, 100, DiskSpace.UNKNOWN),
                 shuttingDown,
                 priority,
-                peers);
+                peers,
+                NodeStatus.Certificates.NONE);
     }
 
     ObservedNode observed() {

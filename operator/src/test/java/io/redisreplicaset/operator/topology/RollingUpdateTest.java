@@ -290,9 +290,19 @@ final class RollingUpdateTest {
     }
 
     @Test
+    void an_update_that_is_held_touches_no_node_and_no_vote() {
+        SetSketch set = updating(3);
+        set.pace = Upkeep.DEFAULT.withUpdateHeld("the pod is refused").pace();
+
+        assertThat(plan(set).actions())
+                .containsExactly(Action.emit(Reason.ROLLING_UPDATE_HALTED, "the pod is refused"));
+        assertThat(RollingUpdate.nextReplica(set.view())).isEmpty();
+    }
+
+    @Test
     void a_supervised_update_replaces_the_replicas_and_then_waits() {
         SetSketch set = updating(3);
-        set.pace = new UpdatePace(false, Deadlines.STABLE, Long.MAX_VALUE);
+        set.pace = new UpdatePace(false, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
         assertThat(deleted(set)).containsExactly("cache-2");
 
         set.with(1, node -> node.revision = "r2").with(2, node -> node.revision = "r2");
@@ -306,7 +316,7 @@ final class RollingUpdateTest {
     @Test
     void the_others_must_have_been_ready_for_as_long_as_the_user_says() {
         SetSketch set = updating(3);
-        set.pace = new UpdatePace(true, Duration.ofSeconds(61), Long.MAX_VALUE);
+        set.pace = new UpdatePace(true, Duration.ofSeconds(61), Long.MAX_VALUE, Optional.empty());
 
         assertThat(deleted(set)).isEmpty();
         assertThat(deleted(set.later(Duration.ofSeconds(1)))).containsExactly("cache-2");
@@ -315,7 +325,7 @@ final class RollingUpdateTest {
     @Test
     void a_replica_that_lags_holds_the_update_and_is_asked_again_if_its_answer_is_the_older_one() {
         SetSketch set = updating(3).with(1, node -> node.offset = 89);
-        set.pace = new UpdatePace(true, Deadlines.STABLE, 10);
+        set.pace = new UpdatePace(true, Deadlines.STABLE, 10, Optional.empty());
         assertThat(plan(set).actions()).isEmpty();
 
         set.node(1).askedAt = SetSketch.NOW.minusMillis(1);

@@ -29,6 +29,7 @@ public final class SetSketch {
     public OptionalInt writeQuorum = OptionalInt.empty();
     public TopologyType topology = TopologyType.STAR;
     public boolean persistent = true;
+    public Disks volumes = Disks.VOLUMES;
     /// Where the set is not persistent.
     public Disks disksOfCache = Disks.IN_THE_POD;
     public boolean failoverEnabled = true;
@@ -191,7 +192,7 @@ public final class SetSketch {
                 writeQuorum,
                 topology,
                 TIMEOUT,
-                persistent ? Disks.VOLUMES : disksOfCache,
+                persistent ? volumes : disksOfCache,
                 failoverEnabled,
                 revision,
                 switchoverTo,

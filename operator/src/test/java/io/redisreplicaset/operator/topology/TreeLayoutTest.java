@@ -64,7 +64,8 @@ final class TreeLayoutTest {
             String zones = random.ints(2 + random.nextInt(8), 'a', 'e')
                     .mapToObj(Character::toString)
                     .collect(Collectors.joining());
-            List<Integer> above = shape(zones, fanOut).chars().mapToObj(digit -> digit - '0').toList();
+            List<Integer> above =
+                    shape(zones, fanOut).chars().mapToObj(digit -> digit - '0').toList();
 
             assertThat(IntStream.range(1, zones.length())
                             .filter(node -> zones.charAt(node) != zones.charAt(above.get(node - 1)))

@@ -1,0 +1,26 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/// Whether a Service has addresses of both kinds.
+public enum IpFamilyPolicy {
+    @JsonProperty("SingleStack")
+    SINGLE_STACK("SingleStack"),
+
+    @JsonProperty("PreferDualStack")
+    PREFER_DUAL_STACK("PreferDualStack"),
+
+    @JsonProperty("RequireDualStack")
+    REQUIRE_DUAL_STACK("RequireDualStack");
+
+    private final String word;
+
+    IpFamilyPolicy(String word) {
+        this.word = word;
+    }
+
+    /// As a Service spells it.
+    public String word() {
+        return word;
+    }
+}

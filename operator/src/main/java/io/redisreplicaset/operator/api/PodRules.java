@@ -1,0 +1,120 @@
+package io.redisreplicaset.operator.api;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The part of [SpecRules] that keeps `spec.podTemplate` off what the operator owns in a pod. Whether the rest is a
+/// valid pod only an API server can say; the operator asks it before it replaces a node.
+final class PodRules {
+    private static final String FIELD = "spec.podTemplate.";
+
+    /// They hold the password by which nodes are steered, or the nodes' key.
+    private static final String SECRET_VOLUMES = "['internal', 'profile', 'tls', 'tmp']";
+
+    static final String VOLUMES = "['data', 'password', 'internal', 'profile', 'tls', 'tmp']";
+    static final String VARIABLE_REGEX = "^(RRS_NODE_|JDK_JAVA_OPTIONS$)";
+    private static final String PATH_REGEX = "^/*((data|tmp)(/|$)|etc/*$|etc/+rrs|$)";
+
+    /// True for a good container `c`.
+    static final String CONTAINER_CEL = "c.name != 'node'"
+            + " && (!has(c.ports) || c.ports.all(p, !(p.containerPort in [6378, 6379, 9121, 26379])))";
+
+    /// True for a container `c` whose mounts are good.
+    static final String MOUNTS_CEL = "!has(c.volumeMounts) || c.volumeMounts.all(m, !(m.name in " + SECRET_VOLUMES
+            + ") && (m.name != 'data' || (has(m.readOnly) && m.readOnly)))";
+
+    /// True for a good mount `m` of the node.
+    static final String NODE_MOUNT_CEL =
+            "has(self.volumes) && self.volumes.exists(v, v.name == m.name) && !m.mountPath.matches('" + PATH_REGEX
+                    + "')";
+
+    private static final Set<Integer> PORTS = Set.of(6378, 6379, 9121, 26379);
+    private static final Pattern VARIABLE = Pattern.compile(VARIABLE_REGEX);
+    private static final Pattern PATH = Pattern.compile(PATH_REGEX);
+
+    private final SpecRules rules;
+
+    PodRules(SpecRules rules) {
+        this.rules = rules;
+    }
+
+    void check(PodOverrides pods) {
+        containers("containers", pods.containers());
+        containers("initContainers", pods.initContainers());
+        List<String> volumes = names("volumes", pods.volumes(), Volume::getName, Bounds.LIST_ENTRIES);
+        volumes.stream()
+                .filter(CelList.strings(VOLUMES)::contains)
+                .forEach(name -> problem("volumes", name, "a name that is none of the operator's " + VOLUMES, name));
+        names("env", pods.env(), EnvVar::getName, Bounds.LABEL_ENTRIES).stream()
+                .filter(VARIABLE.asPredicate())
+                .forEach(name -> problem("env", name, "a variable that the operator does not own", name));
+        bound("volumeMounts", pods.volumeMounts(), Bounds.LIST_ENTRIES);
+        pods.volumeMounts().forEach(mount -> nodeMount(mount, volumes));
+    }
+
+    private void containers(String field, List<Container> containers) {
+        if (names(field, containers, Container::getName, Bounds.LIST_ENTRIES).contains("node")) {
+            problem(field, "node", "another name than that of the operator's container", "node");
+        }
+        for (Container container : containers) {
+            Absent.orEmpty(container.getPorts()).stream()
+                    .map(port -> Objects.requireNonNullElse(port.getContainerPort(), 0))
+                    .filter(PORTS::contains)
+                    .forEach(port ->
+                            problem(field, container.getName(), "ports that the node does not have", "" + port));
+            Absent.orEmpty(container.getVolumeMounts()).forEach(mount -> mount(field, container.getName(), mount));
+        }
+    }
+
+    private void mount(String field, @Nullable String container, VolumeMount mount) {
+        String volume = Objects.toString(mount.getName(), "");
+        if (CelList.strings(SECRET_VOLUMES).contains(volume)) {
+            problem(field, container, "no mount of a volume with the nodes' own secrets", volume);
+        } else if (volume.equals("data") && !Boolean.TRUE.equals(mount.getReadOnly())) {
+            problem(field, container, "readOnly: true for the volume data", "a mount that can be written to");
+        }
+    }
+
+    private void nodeMount(VolumeMount mount, List<String> volumes) {
+        String volume = Objects.toString(mount.getName(), "");
+        String path = Objects.toString(mount.getMountPath(), "");
+        if (!volumes.contains(volume)) {
+            problem("volumeMounts", volume, "one of podTemplate.volumes", "'" + volume + "'");
+        } else if (PATH.matcher(path).find()) {
+            problem("volumeMounts", volume, "a path apart from /data, /tmp and /etc/rrs*", "'" + path + "'");
+        }
+    }
+
+    private <T> List<String> names(String field, List<T> entries, Function<T, @Nullable String> name, int most) {
+        bound(field, entries, most);
+        List<String> names = entries.stream()
+                .map(entry -> Objects.toString(name.apply(entry), ""))
+                .toList();
+        for (int i = 0; i < names.size(); i++) {
+            if (names.get(i).isEmpty()) {
+                rules.problem(FIELD + field + "[" + i + "].name", "a name", "nothing");
+            } else if (names.indexOf(names.get(i)) < i) {
+                rules.problem(FIELD + field + "[" + i + "]", "a name of its own", names.get(i) + " again");
+            }
+        }
+        return names;
+    }
+
+    private void bound(String field, List<?> entries, int most) {
+        if (entries.size() > most) {
+            rules.problem(FIELD + field, "at most " + most + " entries", String.valueOf(entries.size()));
+        }
+    }
+
+    private void problem(String field, @Nullable String name, String wanted, String got) {
+        rules.problem(SpecRules.entry(FIELD + field, String.valueOf(name)), wanted, got);
+    }
+}

@@ -1,0 +1,75 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.topology.Address;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/// Has one node write all that it holds now to its disk, and waits for that. For a thread of its own.
+public final class NodeSave {
+    private static final Duration LONGEST_SAVE = Duration.ofHours(1);
+    private static final Duration REPLY = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final NodeConnection node;
+    private final InstantSource clock;
+    private final Instant deadline;
+
+    private NodeSave(NodeConnection node, InstantSource clock) {
+        this.node = node;
+        this.clock = clock;
+        this.deadline = clock.instant().plus(LONGEST_SAVE);
+    }
+
+    /// @throws IOException the node is lost, refuses, or has not saved in time
+    public static void of(SetRuntime runtime, String name, Address address, InstantSource clock)
+            throws IOException, InterruptedException {
+        try (NodeConnection node =
+                NodeConnection.open(address.host(), address.port(), runtime.tls(name), runtime.passwords(), REPLY)) {
+            new NodeSave(node, clock).run();
+        }
+    }
+
+    private void run() throws IOException, InterruptedException {
+        while (!beginsNow()) {
+            pause();
+        }
+        if (!awaitRest().contains("rdb_last_bgsave_status:ok")) {
+            throw new IOException("its save failed");
+        }
+    }
+
+    /// A save that is under way began too early to count, and of one that is scheduled nobody tells the beginning.
+    private boolean beginsNow() throws IOException {
+        RespReply reply = node.call(REPLY, List.of("BGSAVE"));
+        if (reply instanceof RespReply.Failure(String error) && !error.contains("in progress")) {
+            throw new IOException("it refuses to save: " + error);
+        }
+        return reply.equals(new RespReply.Text("Background saving started"));
+    }
+
+    /// @return `INFO persistence` of a moment at which no save ran
+    private String awaitRest() throws IOException, InterruptedException {
+        while (true) {
+            RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));
+            if (!(reply instanceof RespReply.Bulk(String info))) {
+                throw new IOException("INFO: wanted a text, got " + reply);
+            }
+            if (info.contains("rdb_bgsave_in_progress:0")) {
+                return info;
+            }
+            pause();
+        }
+    }
+
+    private void pause() throws IOException, InterruptedException {
+        if (clock.instant().isAfter(deadline)) {
+            throw new IOException("it has not saved within " + LONGEST_SAVE.toMinutes() + " minutes");
+        }
+        Thread.sleep(POLL);
+    }
+}

@@ -1,0 +1,37 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceStatus;
+import io.redisreplicaset.operator.api.ServicesSpec;
+import java.util.Optional;
+
+/// Where clients outside of the cluster reach the master, whichever node that is.
+public record OutsideAddress(String host, int port) {
+    /// Empty while the cluster has given none, and for a node port without an announced host.
+    ///
+    /// @param service of the master, as the cluster has it
+    public static Optional<OutsideAddress> of(ServicesSpec spec, Service service) {
+        Optional<String> announced = Optional.ofNullable(spec.announcedHost());
+        return switch (spec.type()) {
+            case CLUSTER_IP -> Optional.empty();
+            case NODE_PORT ->
+                announced.flatMap(host -> Optional.ofNullable(
+                                service.getSpec().getPorts().getFirst().getNodePort())
+                        .map(port -> new OutsideAddress(host, port)));
+            case LOAD_BALANCER ->
+                announced.or(() -> balancer(service)).map(host -> new OutsideAddress(host, NodePorts.REDIS));
+        };
+    }
+
+    private static Optional<String> balancer(Service service) {
+        return Optional.ofNullable(service.getStatus())
+                .map(ServiceStatus::getLoadBalancer)
+                .flatMap(status -> status.getIngress().stream().findFirst())
+                .map(ingress -> ingress.getHostname() != null ? ingress.getHostname() : ingress.getIp());
+    }
+
+    /// As it stands in a URI.
+    String authority() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+}

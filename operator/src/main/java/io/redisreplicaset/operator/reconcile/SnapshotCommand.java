@@ -1,0 +1,109 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.coordinator.NodeSave;
+import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.desired.VolumeSnapshots;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.SnapshotSource;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The annotation that asks for a VolumeSnapshot: a node saves, the snapshot is created, the annotation is taken away.
+///
+/// The save has a thread of its own, since no failover may wait for it; all else belongs to the thread that reconciles
+/// the set. An operator that ends meanwhile leaves the annotation, and the next one begins again.
+final class SnapshotCommand {
+    static final String ANNOTATION = RedisReplicaSet.GROUP + "/volume-snapshot";
+
+    private final SetReference reference;
+    private final Cluster cluster;
+    private final SetRuntime runtime;
+    private final Commands commands;
+    private final Runnable wake;
+    private volatile @Nullable Job job;
+
+    /// Kept until the annotation is seen to be gone: a cache shows it for a moment longer.
+    private static final class Job {
+        final String name;
+        volatile @Nullable Thread thread;
+        volatile boolean isOver;
+
+        Job(String name) {
+            this.name = name;
+        }
+    }
+
+    SnapshotCommand(SetReference reference, Cluster cluster, SetRuntime runtime, Commands commands, Runnable wake) {
+        this.reference = reference;
+        this.cluster = cluster;
+        this.runtime = runtime;
+        this.commands = commands;
+        this.wake = wake;
+    }
+
+    /// While no node could be the source, the annotation waits.
+    void tend(RedisReplicaSet set, Optional<ClusterView> view) {
+        Optional<String> name = Commands.annotation(set, ANNOTATION);
+        Job present = job;
+        if (present != null && name.equals(Optional.of(present.name))) {
+            if (present.isOver) {
+                commands.remove(set, ANNOTATION);
+            }
+            return;
+        }
+        cancel();
+        name.ifPresent(wanted -> view.flatMap(SnapshotSource::of).ifPresent(node -> begin(set, wanted, node)));
+    }
+
+    /// Any thread may ask.
+    void cancel() {
+        Optional.ofNullable(job).map(present -> present.thread).ifPresent(Thread::interrupt);
+        job = null;
+    }
+
+    private void begin(RedisReplicaSet set, String name, ObservedNode node) {
+        Job fresh = new Job(name);
+        job = fresh;
+        fresh.thread = Thread.ofVirtual().name("snapshot-" + node.name()).start(() -> {
+            try {
+                take(set, name, node);
+                tell(Reason.VOLUME_SNAPSHOT_CREATED, name, "the node has saved, and the driver is asked", node);
+            } catch (IOException | RuntimeException failed) {
+                tell(Reason.VOLUME_SNAPSHOT_FAILED, name, ChildObjects.words(failed), node);
+            } catch (InterruptedException cancelled) {
+                return;
+            }
+            fresh.isOver = true;
+            wake.run();
+        });
+    }
+
+    private void take(RedisReplicaSet set, String name, ObservedNode node) throws IOException, InterruptedException {
+        if (!set.getSpec().persistence().enabled()) {
+            throw new IllegalStateException("wanted persistence.enabled, got a set without volumes");
+        }
+        SnapshotStore store =
+                new SnapshotStore(cluster.client(), set.getMetadata().getNamespace());
+        GenericKubernetesResource snapshot = VolumeSnapshots.of(set, name, SetIntent.ordinalOf(node.name()));
+        store.tryOut(snapshot);
+        NodeSave.of(runtime, node.name(), node.address().orElseThrow(), cluster.steadyClock());
+        store.create(snapshot);
+        cluster.metrics().wrote("volumesnapshot");
+    }
+
+    private void tell(Reason reason, String name, String words, ObservedNode node) {
+        cluster.events()
+                .tell(
+                        reference,
+                        reason,
+                        "VolumeSnapshot " + name + " of " + node.name() + ": " + words,
+                        Optional.of(node.name()));
+    }
+}

@@ -1,0 +1,91 @@
+package io.redisreplicaset.operator.app;
+
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.NodeTalk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/// A new namespace with a kubelet and an operator of its own.
+record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess operator) implements AutoCloseable {
+    /// @param as makes the operator's client of the test's
+    static OperatedNamespace open(KubernetesClient client, String name, Path disks, UnaryOperator<ConfigBuilder> as)
+            throws IOException {
+        CommittedCrd.apply(client, CommittedCrd.read());
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .build())
+                .create();
+        KubernetesClient own = new KubernetesClientBuilder()
+                .withConfig(
+                        as.apply(new ConfigBuilder(client.getConfiguration())).build())
+                .withKubernetesSerialization(ClusterClient.serialization())
+                .build();
+        OperatorProcess operator =
+                new OperatorProcess(new OperatorSettings(Set.of(name), "node:1", false, "lease", name, 0), own, name);
+        operator.start();
+        return new OperatedNamespace(
+                new OperatedSet(client, name), new FakeKubelet(client, name, RealNode.PROGRAM, disks), operator);
+    }
+
+    static OperatedNamespace open(KubernetesClient client, String name, Path disks) throws IOException {
+        return open(client, name, disks, UnaryOperator.identity());
+    }
+
+    List<Pod> pods() {
+        return set.client().pods().inNamespace(set.namespace()).list().getItems();
+    }
+
+    Secret secret(String name) {
+        return set.client()
+                .secrets()
+                .inNamespace(set.namespace())
+                .withName(name)
+                .require();
+    }
+
+    /// The messages of the Events of one reason.
+    List<String> told(String reason) {
+        return set.client().v1().events().inNamespace(set.namespace()).list().getItems().stream()
+                .filter(event -> reason.equals(event.getReason()))
+                .map(event -> event.getMessage())
+                .toList();
+    }
+
+    /// As an application.
+    String ask(String node, String... words) throws IOException {
+        String address = set.client()
+                .pods()
+                .inNamespace(set.namespace())
+                .withName(node)
+                .require()
+                .getStatus()
+                .getPodIP();
+        try (NodeConnection connection = NodeConnection.open(address, 6379, List.of(), Duration.ofSeconds(10))) {
+            NodeTalk.ask(
+                    connection,
+                    "AUTH",
+                    NodeSecret.password(secret("cache-auth"), "password").orElseThrow());
+            return NodeTalk.ask(connection, words);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        operator.close();
+        kubelet.close();
+    }
+}

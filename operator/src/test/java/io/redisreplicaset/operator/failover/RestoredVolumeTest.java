@@ -1,0 +1,50 @@
+package io.redisreplicaset.operator.failover;
+
+import static io.redisreplicaset.operator.failover.ElectionUnderTest.election;
+import static io.redisreplicaset.operator.failover.ElectionUnderTest.lacking;
+import static io.redisreplicaset.operator.failover.ElectionUnderTest.votersToBe;
+import static io.redisreplicaset.operator.failover.ElectionUnderTest.winner;
+import static io.redisreplicaset.operator.failover.ElectionUnderTest.won;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.topology.Disks;
+import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.SetSketch;
+import org.junit.jupiter.api.Test;
+
+/// The first election of a set whose first volume is the copy of a replica's, taken while that one ran.
+final class RestoredVolumeTest {
+    private final SetSketch set = SetSketch.justMade(3);
+
+    RestoredVolumeTest() {
+        set.volumes = Disks.RESTORED_VOLUMES;
+        set.node(0).holds(4, 100).knows(set.groupOf(0, 7, 8)).promised(4);
+        set.node(0).intact = false;
+    }
+
+    private ElectionResult forecast() {
+        return election(set, FailoverKind.BOOTSTRAP).forecast();
+    }
+
+    @Test
+    void the_copy_wins_with_the_new_nodes_as_voters_and_nothing_counts_as_lost() {
+        assertThat(winner(forecast())).isEqualTo("cache-0");
+        assertThat(votersToBe(forecast())).isEqualTo(set.groupOf(0, 1, 2));
+        assertThat(won(forecast()).dataLoss()).isEmpty();
+    }
+
+    @Test
+    void the_empty_nodes_never_begin_without_it() {
+        set.with(0, NodeSketch::silent);
+
+        assertThat(lacking(forecast()).why()).contains("cache-0 with the data of the VolumeSnapshot");
+    }
+
+    @Test
+    void it_does_not_begin_alone() {
+        set.with(1, NodeSketch::silent).with(2, NodeSketch::silent);
+
+        assertThat(lacking(forecast()).why()).startsWith("the first start waits for 2 nodes");
+    }
+}
