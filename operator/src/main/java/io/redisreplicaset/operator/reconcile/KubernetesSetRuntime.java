@@ -25,6 +25,7 @@ import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.FailoverTimeline;
+import io.redisreplicaset.operator.topology.Hosts;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Duration;
@@ -46,6 +47,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final Cluster cluster;
     private final SetStore store;
     private final VolumeCare volumes;
+    private final SetHosts hosts;
+    private final PodTrial trial;
     private final TlsCare tls;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
@@ -62,6 +65,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
+        this.hosts = new SetHosts(cluster.hosts()::named);
+        this.trial = new PodTrial(cluster);
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.secrets = secrets;
@@ -125,7 +130,17 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
-        return IntentReader.intent(set, PodRevision.of(set.getSpec(), image(), tls.setup(set)));
+        return trial.heeded(IntentReader.intent(set, revision(set)));
+    }
+
+    private String revision(RedisReplicaSet set) {
+        return PodRevision.of(set.getSpec(), image(), tls.setup(set));
+    }
+
+    /// Asks the API server whether it would take the pods that are wanted now.
+    void tryPod() {
+        trial.run(
+                wanted, revision(wanted), () -> NodePods.pod(wanted, 0, NodeRole.JOINING, image(), tls.setup(wanted)));
     }
 
     /// What a node that is made now runs.
@@ -145,7 +160,15 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     @Override
     public List<RuntimeNode> nodes() {
-        return cluster.pods().of(wanted).stream().map(PodNodes::node).toList();
+        String revision = revision(wanted);
+        return cluster.pods().of(wanted).stream()
+                .map(pod -> PodNodes.node(pod, revision))
+                .toList();
+    }
+
+    @Override
+    public Hosts hosts() {
+        return hosts.under(cluster.pods().of(wanted));
     }
 
     @Override
@@ -185,7 +208,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         cluster.pods()
                 .of(set, node)
-                .filter(pod -> PodNodes.node(pod).address().isPresent())
+                .filter(pod -> PodNodes.address(pod).isPresent())
                 .ifPresent(pod -> cluster.slices().lead(set, pod, cluster.pods().of(set), epoch));
     }
 

@@ -29,6 +29,7 @@ public final class SetSketch {
     public OptionalInt writeQuorum = OptionalInt.empty();
     public TopologyType topology = TopologyType.STAR;
     public boolean persistent = true;
+    public Disks volumes = Disks.VOLUMES;
     /// Where the set is not persistent.
     public Disks disksOfCache = Disks.IN_THE_POD;
     public boolean failoverEnabled = true;
@@ -40,6 +41,7 @@ public final class SetSketch {
     public UpdatePace pace = UpdatePace.DEFAULT;
     public Set<String> fenced = Set.of();
     public boolean hibernated;
+    public Hosts hosts = Hosts.UNKNOWN;
     public SetRecord record = SetRecord.initial("v1");
     public Instant now = NOW;
     private final List<NodeSketch> nodes = new ArrayList<>();
@@ -190,7 +192,7 @@ public final class SetSketch {
                 writeQuorum,
                 topology,
                 TIMEOUT,
-                persistent ? Disks.VOLUMES : disksOfCache,
+                persistent ? volumes : disksOfCache,
                 failoverEnabled,
                 revision,
                 switchoverTo,
@@ -207,7 +209,7 @@ public final class SetSketch {
 
     public ClusterView view() {
         ObservedSet observed =
-                new ObservedSet(nodes.stream().map(NodeSketch::observed).toList(), endpoint);
+                new ObservedSet(nodes.stream().map(NodeSketch::observed).toList(), endpoint, hosts);
         return new ClusterView(record, observed, intent(), now);
     }
 }
