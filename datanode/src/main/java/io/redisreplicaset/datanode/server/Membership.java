@@ -19,13 +19,20 @@ import io.redisreplicaset.datanode.transport.MasterPort;
 import io.redisreplicaset.datanode.transport.OwnerLoop;
 import io.redisreplicaset.datanode.transport.PeerLinks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /// A node's membership of a set, wired: the member, its peers, and what its disk remembers.
-record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, MetaFile disk) {
+///
+/// @param restoredFor the id of the set, where a backup was put into the folder for it to begin with
+record Membership(
+        SetMember member, PeerLinks peers, MasterPort masterPort, MetaFile disk, Optional<String> restoredFor) {
+    /// The file by which whoever restores a backup says so.
+    private static final String RESTORED = "restored";
+
     private static final long NANOS_A_MILLI = 1_000_000;
 
     /// @return empty where no `replicaset-id` is given
@@ -63,7 +70,8 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
         SetMember member = new SetMember(core, config, password);
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config.heartbeatPeriodNanos());
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
-        return Optional.of(new Membership(member, peers, masterPort, disk));
+        Optional<String> restoredFor = Optional.of(setId).filter(_ -> Files.exists(folder.resolve(RESTORED)));
+        return Optional.of(new Membership(member, peers, masterPort, disk, restoredFor));
     }
 
     /// With `quorum-fsync` every write is fsynced, whatever else the settings say.
@@ -106,10 +114,17 @@ record Membership(SetMember member, PeerLinks peers, MasterPort masterPort, Meta
     /// @param everyAckWasOnDisk by the word of the append-only file
     /// @throws IllegalArgumentException the folder belongs to another set
     void boot(LoadedFacts facts, boolean everyAckWasOnDisk) {
+        // A backup names the set that it was taken of. Its data begin a new history here.
+        Optional<HistoryMarker> marker = facts.marker()
+                .map(HistoryMarker::parse)
+                .filter(found -> restoredFor.map(found.setId()::equals).orElse(true));
+        if (restoredFor.isPresent()) {
+            member.beganWithBackup();
+        }
         member.boot(
                 disk.remembered(),
                 new LoadedHistory(
-                        facts.marker().map(HistoryMarker::parse),
+                        marker,
                         facts.place().map(HistoryPlace::replicationId),
                         facts.place().map(HistoryPlace::offset).orElse(0L),
                         everyAckWasOnDisk));

@@ -18,11 +18,16 @@ final class MemberHistory implements SetMembership {
     private final EngineCore core;
     private final SetPassword password;
     private final MemberMachine machine;
+    private boolean beganWithBackup;
 
     MemberHistory(EngineCore core, SetPassword password, MemberMachine machine) {
         this.core = core;
         this.password = password;
         this.machine = machine;
+    }
+
+    void beganWithBackup() {
+        beganWithBackup = true;
     }
 
     private ReplicaSide replica() {
@@ -44,7 +49,9 @@ final class MemberHistory implements SetMembership {
 
     @Override
     public Optional<ReplicaHello> hello() {
-        return Optional.of(replica().hello(core.holdsData()));
+        // A node that is killed before its first save loads the backup again. No upstream would dare to replace that.
+        boolean isMereBackup = beganWithBackup && machine.membership().marker().isEmpty();
+        return Optional.of(replica().hello(core.holdsData() && !isMereBackup));
     }
 
     @Override

@@ -88,6 +88,11 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
                         + boot.membership().role().word());
     }
 
+    /// Data of no history that this node holds are those of a backup, which is still in its store.
+    public void beganWithBackup() {
+        history.beganWithBackup();
+    }
+
     /// See [NodeMembership#vouchesForLog]. Until the data is loaded: whether acks will wait for the fsync.
     public boolean vouchesForLog() {
         NodeMembership membership = machine.membershipIfLoaded();
