@@ -35,6 +35,8 @@
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <s3-client.version>0.1.24</s3-client.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <micrometer.version>1.17.2</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>

@@ -714,6 +714,145 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                 type: object
+              backup:
+                description: "Where backups go, when they are taken, and how many are kept."
+                properties:
+                  keep:
+                    description: "How many good backups of the schedule are kept; older ones are removed from the store. Those made on request are never removed. Default: 7."
+                    format: int32
+                    maximum: 365
+                    minimum: 1
+                    type: integer
+                  schedule:
+                    description: "When a backup is taken: the five fields of cron, in UTC, for example \"0 3 * * *\". The first one is taken at once. Default: only on request."
+                    maxLength: 128
+                    pattern: "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$"
+                    type: string
+                  store:
+                    description: Where the backups of this set go.
+                    properties:
+                      claimName:
+                        description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                      s3:
+                        description: "A bucket of S3, or of any server that speaks its protocol."
+                        properties:
+                          bucket:
+                            description: Name of the bucket. It must exist.
+                            maxLength: 63
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                            type: string
+                          endpoint:
+                            description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                            maxLength: 253
+                            pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                            type: string
+                          prefix:
+                            description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                            maxLength: 256
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                            type: string
+                          region:
+                            description: "The region that requests are signed for. Default: us-east-1."
+                            maxLength: 63
+                            pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                            type: string
+                          secretName:
+                            description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                        required:
+                        - bucket
+                        - secretName
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: has either s3 or claimName
+                      rule: has(self.s3) != has(self.claimName)
+                  timeoutSeconds:
+                    description: "How long one attempt may take. Default: 3600."
+                    format: int32
+                    maximum: 86400
+                    minimum: 30
+                    type: integer
+                required:
+                - store
+                type: object
+              bootstrap:
+                description: "What a new set begins with. Once it has begun this has no effect, and may be removed."
+                properties:
+                  fromBackup:
+                    description: The backup that the set begins with. It has no master until that is restored.
+                    properties:
+                      name:
+                        description: A RedisReplicaSetBackup of the same namespace. The set waits until it is completed.
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                      path:
+                        description: "Its whole path in that bucket or volume, the prefix included."
+                        maxLength: 1024
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        type: string
+                      sha256:
+                        description: "The checksum that it must have. Default: that in <path>.sha256."
+                        maxLength: 64
+                        pattern: "^[0-9a-f]{64}$"
+                        type: string
+                      store:
+                        description: "In the place of name, as in another cluster: where the backup is kept."
+                        properties:
+                          claimName:
+                            description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          s3:
+                            description: "A bucket of S3, or of any server that speaks its protocol."
+                            properties:
+                              bucket:
+                                description: Name of the bucket. It must exist.
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              endpoint:
+                                description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              prefix:
+                                description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                                maxLength: 256
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                type: string
+                              region:
+                                description: "The region that requests are signed for. Default: us-east-1."
+                                maxLength: 63
+                                pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                                type: string
+                              secretName:
+                                description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                            required:
+                            - bucket
+                            - secretName
+                            type: object
+                        type: object
+                        x-kubernetes-validations:
+                        - message: has either s3 or claimName
+                          rule: has(self.s3) != has(self.claimName)
+                    type: object
+                    x-kubernetes-validations:
+                    - message: "has either name alone, or store and path"
+                      rule: "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256) : has(self.store) && has(self.path)"
+                required:
+                - fromBackup
+                type: object
               config:
                 additionalProperties:
                   maxLength: 512
@@ -1203,6 +1342,9 @@ spec:
             - fieldPath: .hibernated
               message: "hibernation needs the default of shutdown-on-sigterm, which saves"
               rule: '!self.hibernated || !has(self.config) || !(''shutdown-on-sigterm'' in self.config)'
+            - fieldPath: .bootstrap
+              message: only a new set is restored
+              rule: '!has(self.bootstrap) || has(oldSelf.bootstrap)'
             - fieldPath: .replicas
               message: "a hibernated set needs its voters to wake up: scale it down afterwards"
               rule: '!oldSelf.hibernated || self.replicas >= oldSelf.replicas'
@@ -1358,6 +1500,7 @@ spec:
                       description: What the condition is about.
                       enum:
                       - Accepted
+                      - BackedUp
                       - ConfigApplied
                       - DataLossRisk
                       - MasterAvailable
@@ -1366,6 +1509,7 @@ spec:
                       - QuorumMet
                       - Ready
                       - ReplicationHealthy
+                      - Restored
                       - StorageReady
                       - TlsReady
                       type: string

@@ -9,7 +9,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [redisreplicaset.io]
-    resources: [redisreplicasets, redisreplicasets/status]
+    resources: [redisreplicasets, redisreplicasets/status, redisreplicasetbackups, redisreplicasetbackups/status]
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -21,5 +21,5 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [redisreplicaset.io]
-    resources: [redisreplicasets, redisreplicasets/scale]
+    resources: [redisreplicasets, redisreplicasets/scale, redisreplicasetbackups]
     verbs: [create, delete, deletecollection, get, patch, update]

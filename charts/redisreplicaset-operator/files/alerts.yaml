@@ -26,6 +26,21 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.namespace }}/{{ $labels.set }} ends within a week."
           runbook_url: RUNBOOK.md#rrscertificateending
+      - alert: RrsBackupOverdue
+        expr: |
+          time() - rrs_operator_set_backup_overdue_timestamp_seconds > 0
+          unless on (namespace, set) rrs_operator_set_hibernated == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The schedule of {{ $labels.namespace }}/{{ $labels.set }} has not brought a good backup in time."
+          runbook_url: RUNBOOK.md#rrsbackupoverdue
+      - alert: RrsBackupTrouble
+        expr: sum by (reason) (increase(rrs_operator_events_total{reason=~"BackupFailed|BackupNotRemoved|RestoreBlocked"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup or a restore needs a look: {{ $labels.reason }}."
+          runbook_url: RUNBOOK.md#rrsbackuptrouble
       - alert: RrsQuorumLost
         expr: |
           rrs_operator_set_quorum_met == 0

@@ -21,6 +21,16 @@ none; it deletes pods, volumes, and a budget or policy that is switched off; it 
 - apiGroups: [""]
   resources: [serviceaccounts, services]
   verbs: [create, get, list, patch, watch]
+# It makes the backups of a schedule, and deletes those that retention lets go. A Job goes with its backup.
+- apiGroups: [redisreplicaset.io]
+  resources: [redisreplicasetbackups]
+  verbs: [create, delete, get, list, watch]
+- apiGroups: [redisreplicaset.io]
+  resources: [redisreplicasetbackups/status]
+  verbs: [update]
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [create, get]
 # Through which the master's Service leads.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]

@@ -52,6 +52,7 @@ spec:
             - operator
             - --data-node-image={{ .Values.dataNode.image }}
             - --leader-election-lease={{ include "rrs.fullname" . }}
+            - --operator-image={{ include "rrs.image" . }}
             {{- with include "rrs.namespaces" . | fromJsonArray }}
             - --namespaces={{ join "," . }}
             {{- end }}

@@ -375,6 +375,12 @@ spec:
           redisreplicaset.io/set: "gateway"
     - namespaceSelector:
         matchLabels:
+          kubernetes.io/metadata.name: "shop"
+      podSelector:
+        matchLabels:
+          redisreplicaset.io/backup-of: "gateway"
+    - namespaceSelector:
+        matchLabels:
           kubernetes.io/metadata.name: "redisreplicaset-system"
       podSelector:
         matchLabels:

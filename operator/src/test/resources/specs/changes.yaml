@@ -2,6 +2,9 @@
 # refused, and name it.
 - {case: waking up, from: {hibernated: true, persistence: {enabled: true, size: 1Gi}}, to: {persistence: {enabled: true, size: 1Gi}}}
 - {case: fewer nodes while asleep, field: spec.replicas, from: {hibernated: true, persistence: {enabled: true, size: 1Gi}}, to: {replicas: 1, persistence: {enabled: true, size: 1Gi}}}
+- {case: a restore into a set that exists, field: spec.bootstrap, from: {}, to: {bootstrap: {fromBackup: {name: b}}}}
+- {case: another backup to begin with, from: {bootstrap: {fromBackup: {name: a}}}, to: {bootstrap: {fromBackup: {name: b}}}}
+- {case: the restore is forgotten, from: {bootstrap: {fromBackup: {name: a}}}, to: {}}
 - {case: up, from: {replicas: 3}, to: {replicas: 5}}
 - {case: down, from: {replicas: 5}, to: {replicas: 3}}
 - {case: down to two under Quorum, field: spec.durability, from: {durability: Quorum}, to: {replicas: 2, durability: Quorum}}

@@ -1,5 +1,14 @@
 # Specs that must be refused, each with the field that the refusal has to name. `SpecRules` and a real API server are
 # asked about each.
+- {case: backups to nowhere, field: spec.backup.store, spec: {backup: {store: {}}}}
+- {case: backups to two stores, field: spec.backup.store, spec: {backup: {store: {claimName: c, s3: {bucket: b, secretName: k}}}}}
+- {case: no backup is kept, field: spec.backup.keep, spec: {backup: {keep: 0, store: {claimName: c}}}}
+- {case: a schedule with seconds, field: spec.backup.schedule, spec: {backup: {schedule: "0 0 3 * * *", store: {claimName: c}}}}
+- {case: a bucket without keys, field: spec.backup.store.s3.secretName, spec: {backup: {store: {s3: {bucket: b}}}}}
+- {case: a password in the endpoint, field: spec.backup.store.s3.endpoint, spec: {backup: {store: {s3: {bucket: b, secretName: k, endpoint: "https://me:secret@s3"}}}}}
+- {case: a restore of nothing, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {}}}}
+- {case: a restore of two things, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {name: b, path: a.rdb}}}}
+- {case: a path out of its volume, field: spec.bootstrap.fromBackup.path, spec: {bootstrap: {fromBackup: {store: {claimName: c}, path: a/../../b}}}}
 - {case: no node, field: spec.replicas, spec: {replicas: 0}}
 - {case: too many nodes, field: spec.replicas, spec: {replicas: 10}}
 - {case: replicas in quotes, field: spec.replicas, spec: {replicas: "3"}}

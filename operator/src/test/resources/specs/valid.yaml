@@ -1,6 +1,12 @@
 # Specs that must be accepted. `SpecRules` and a real API server are asked about each; both must take it.
 - case: nothing but the defaults
   spec: {}
+- case: backups to a bucket
+  spec: {backup: {schedule: "*/30 1-5 * * MON,FRI", keep: 1, store: {s3: {bucket: b.1, prefix: a/b, endpoint: "http://minio.s3:9000", secretName: k}}}}
+- case: an hour that there is not, which the condition BackedUp tells of
+  spec: {backup: {schedule: "0 25 * * *", store: {claimName: backups}}}
+- case: a restore by a path
+  spec: {bootstrap: {fromBackup: {store: {claimName: backups}, path: shop/cache/a.rdb}}}
 - case: a single node
   spec: {replicas: 1}
 - case: two nodes, which cannot close writes and elect

@@ -32,6 +32,8 @@ final class ArchitectureTest {
             Map.entry("resource", Set.of("api", "topology", "failover")),
             Map.entry("profile", Set.of("api", "topology")),
             Map.entry("tls", Set.of("api", "topology", "desired")),
+            Map.entry("backup", Set.of("api", "desired")),
+            Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "tls", "topology")),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api", "topology")),
@@ -52,6 +54,7 @@ final class ArchitectureTest {
                             "page",
                             "profile",
                             "tls",
+                            "backup",
                             "coordinator")),
             Map.entry(
                     "local",
@@ -82,9 +85,11 @@ final class ArchitectureTest {
                             "reconcile",
                             "page",
                             "plugin",
+                            "transfer",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls", "text"
+    private static final String[] PURE = {
+        "api", "topology", "failover", "resource", "desired", "profile", "tls", "text", "backup"
     };
 
     private static final JavaClasses OURS = new ClassFileImporter()
@@ -177,6 +182,18 @@ final class ArchitectureTest {
                 .dependOnClassesThat(resideInAPackage(NODE + "..")
                         .and(resideOutsideOfPackages(NODE + ".membership..", NODE + ".replication..")))
                 .check(OURS_WITH_TESTS);
+    }
+
+    /// So the operator's own process never loads it.
+    @Test
+    void only_transfers_know_the_library_of_s3() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".transfer")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("com.github.davidmoten..")
+                .check(OURS);
     }
 
     @Test

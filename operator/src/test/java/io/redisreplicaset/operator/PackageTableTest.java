@@ -20,10 +20,10 @@ final class PackageTableTest {
     private static final String MAP = "package-info.java";
 
     /// A link to a class of the same package. It counts wherever it stands.
-    private static final Pattern LINK = Pattern.compile("\\[([A-Z]+[a-z]\\w*)[#\\]]");
+    private static final Pattern LINK = Pattern.compile("\\[([A-Z][A-Z0-9]*[a-z]\\w*)[#\\]]");
 
     /// The name of a class that others don't see. It counts on the left side of a table.
-    private static final Pattern PLAIN_NAME = Pattern.compile("`([A-Z]+[a-z]\\w*)`");
+    private static final Pattern PLAIN_NAME = Pattern.compile("`([A-Z][A-Z0-9]*[a-z]\\w*)`");
 
     /// Those with a map; that each package has one is a rule of [ArchitectureTest].
     private static List<Path> packages() throws IOException {

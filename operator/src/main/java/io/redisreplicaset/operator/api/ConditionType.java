@@ -32,6 +32,14 @@ public enum ConditionType {
     @JsonProperty("StorageReady")
     STORAGE_READY("StorageReady"),
 
+    /// The last backup was good, and the next is not late. Only sets with `spec.backup` have it.
+    @JsonProperty("BackedUp")
+    BACKED_UP("BackedUp"),
+
+    /// The set has begun with the backup of `spec.bootstrap`. Only sets that were made with one have it.
+    @JsonProperty("Restored")
+    RESTORED("Restored"),
+
     /// The nodes have the certificate and the TLS mode that are wanted. Only sets with TLS have it.
     @JsonProperty("TlsReady")
     TLS_READY("TlsReady"),

@@ -58,6 +58,18 @@ public enum Reason {
             Severity.WARNING,
             "A Secret of TLS is missing or unfit; the nodes keep what they have."),
     CERTIFICATE_EXPIRING("CertificateExpiring", Severity.WARNING, "The certificate is in the last sixth of its life."),
+    BACKUP_STARTED("BackupStarted", Severity.NORMAL, "An attempt of a backup begins."),
+    BACKUP_INTERRUPTED("BackupInterrupted", Severity.WARNING, "An attempt of a backup failed; another one follows."),
+    BACKUP_COMPLETED("BackupCompleted", Severity.NORMAL, "A backup and its checksum are in the store."),
+    BACKUP_FAILED("BackupFailed", Severity.WARNING, "A backup was given up."),
+    BACKUP_REMOVED("BackupRemoved", Severity.NORMAL, "Retention has removed a backup."),
+    BACKUP_NOT_REMOVED(
+            "BackupNotRemoved", Severity.WARNING, "The store keeps an old backup; it is asked again each hour."),
+    RESTORE_STARTED("RestoreStarted", Severity.NORMAL, "The first node of a new set fetches a backup."),
+    RESTORE_BLOCKED(
+            "RestoreBlocked", Severity.WARNING, "The backup cannot be restored; the set stays without a master."),
+    RESTORE_SKIPPED("RestoreSkipped", Severity.WARNING, "The set found volumes with data, and overwrites none."),
+    RESTORE_COMPLETED("RestoreCompleted", Severity.NORMAL, "The set has begun with the data of a backup."),
     NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),

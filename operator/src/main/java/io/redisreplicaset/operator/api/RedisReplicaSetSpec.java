@@ -70,6 +70,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".hibernated",
         message = "hibernation needs the default of shutdown-on-sigterm, which saves")
 @ValidationRule(
+        value = "!has(self.bootstrap) || has(oldSelf.bootstrap)",
+        fieldPath = ".bootstrap",
+        message = "only a new set is restored")
+@ValidationRule(
         value = "!oldSelf.hibernated || self.replicas >= oldSelf.replicas",
         fieldPath = ".replicas",
         message = "a hibernated set needs its voters to wake up: scale it down afterwards")
@@ -166,6 +170,14 @@ public record RedisReplicaSetSpec(
                 + " stay. False brings the set back with its data. Needs persistence.")
         @Default("false")
         boolean hibernated,
+
+        @JsonPropertyDescription("Where backups go, when they are taken, and how many are kept.") @Nullable
+        BackupPolicy backup,
+
+        @JsonPropertyDescription(
+                "What a new set begins with. Once it has begun this has no effect, and may be removed.")
+        @Nullable
+        BootstrapSpec bootstrap,
 
         @JsonPropertyDescription("The pace of a rolling update.") @Default("{}")
         UpdateSpec update,

@@ -121,6 +121,8 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
                 d.terminationGracePeriodSeconds(),
                 d.paused(),
                 d.hibernated(),
+                d.backup(),
+                d.bootstrap(),
                 d.update(),
                 d.services(),
                 d.networkPolicy(),

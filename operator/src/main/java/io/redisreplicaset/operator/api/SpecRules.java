@@ -42,6 +42,7 @@ public final class SpecRules {
         rules.problems.addAll(AuthRules.problems(spec.auth()));
         rules.resources(spec.resources());
         rules.scheduling(spec);
+        new BackupRules(rules).check(spec, old);
         rules.podMetadata(spec);
         new UpkeepRules(rules).check(spec);
         if (old != null && old.unreadable().isEmpty()) {

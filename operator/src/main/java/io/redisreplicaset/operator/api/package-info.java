@@ -17,6 +17,10 @@
 /// | [Bounds], [ConfigKeys] | how much, and which directives of redis.conf are not the user's |
 /// | [RedisReplicaSet] | the resource itself |
 /// | [AuthSpec], [PersistenceSpec], [ResourcesSpec] | `spec.auth`, `spec.persistence`, `spec.resources` |
+/// | [BackupPolicy], [BackupStore], [S3Spec] | `spec.backup`; where backups are kept; in a bucket |
+/// | [BootstrapSpec], [BackupChoice], `BackupRules` | `spec.bootstrap`; its backup; the rules of all these |
+/// | [RedisReplicaSetBackup], [BackupSpec] | the second resource, one backup; what it asks for |
+/// | [BackupStatus], [BackupPhase], [BackupCondition] | how far that is |
 /// | [TlsSpec], [ClientAuth] | `spec.tls`; whether clients show a certificate |
 /// | [TlsStatus], [TlsMode] | `status.tls`; how far a node is from plain to TLS |
 /// | [FailoverSpec], [TopologySpec] | `spec.failover`, `spec.topology` |

@@ -62,8 +62,12 @@ final class Framework {
 
     /// @param namespaces empty for all
     static void configure(ControllerConfigurationOverrider<RedisReplicaSet> controller, Set<String> namespaces) {
+        configureAny(controller.withOnUpdateFilter(SetReconciler::isWorthReconciling), namespaces);
+    }
+
+    /// What holds for the controller of each kind.
+    static void configureAny(ControllerConfigurationOverrider<?> controller, Set<String> namespaces) {
         controller
-                .withOnUpdateFilter(SetReconciler::isWorthReconciling)
                 // By default it gives up after five.
                 .withRetry(new GenericRetry()
                         .setInitialInterval(FIRST_RETRY.toMillis())

@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false)
 final class OperatorCommand implements Callable<Integer> {
     private static final String DATA_NODE_REPOSITORY = "docker.io/redisreplicaset/node";
+    private static final String OPERATOR_REPOSITORY = "docker.io/redisreplicaset/operator";
     private static final int MAX_PORT = 65_535;
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
@@ -44,6 +45,14 @@ final class OperatorCommand implements Callable<Integer> {
                     + " [RRS_DATA_NODE_IMAGE]",
             defaultValue = "${env:RRS_DATA_NODE_IMAGE}")
     private @Nullable String dataNodeImage;
+
+    @Option(
+            names = "--operator-image",
+            paramLabel = "IMAGE",
+            description = "The operator's own image, in which backups are moved. Default: that of this release."
+                    + " [RRS_OPERATOR_IMAGE]",
+            defaultValue = "${env:RRS_OPERATOR_IMAGE}")
+    private @Nullable String operatorImage;
 
     @Option(
             names = "--leader-election",
@@ -112,7 +121,10 @@ final class OperatorCommand implements Callable<Integer> {
         }
         String named = dataNodeImage;
         String image = named == null || named.isBlank() ? DATA_NODE_REPOSITORY + ":" + RrsVersion.text() : named;
-        return new OperatorSettings(Set.copyOf(watched), image, leaderElection, lease, leaseNamespace, port);
+        String own = operatorImage == null || operatorImage.isBlank()
+                ? OPERATOR_REPOSITORY + ":" + RrsVersion.text()
+                : operatorImage;
+        return new OperatorSettings(Set.copyOf(watched), image, own, leaderElection, lease, leaseNamespace, port);
     }
 
     private void checkPort(String option, int number) {

@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.redisreplicaset.operator.coordinator.SteadyClock;
 import io.redisreplicaset.operator.page.PageServer;
 import io.redisreplicaset.operator.page.Showcase;
+import io.redisreplicaset.operator.reconcile.BackupReconciler;
 import io.redisreplicaset.operator.reconcile.SetReconciler;
 import io.redisreplicaset.operator.telemetry.EventRecorder;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -50,13 +51,15 @@ final class OperatorProcess implements AutoCloseable {
         String coordinator = pod + "-"
                 + HexFormat.of().toHexDigits(RandomGenerator.getDefault().nextInt());
         recorder = new EventRecorder(client, coordinator, metrics, InstantSource.system());
+        SetEvents events = new SetEvents(recorder, metrics);
         reconciler = new SetReconciler(
                 client,
-                new SetEvents(recorder, metrics),
+                events,
                 metrics,
                 new SteadyClock(),
                 InstantSource.system(),
                 settings.dataNodeImage(),
+                settings.operatorImage(),
                 coordinator);
         String namespace = Optional.ofNullable(settings.leaseNamespace())
                 .or(() -> Optional.ofNullable(client.getNamespace()))
@@ -65,6 +68,9 @@ final class OperatorProcess implements AutoCloseable {
         operator = new Operator(configuration ->
                 Framework.configure(configuration, client, settings.leaderElection() ? leadership : null));
         operator.register(reconciler, controller -> Framework.configure(controller, settings.namespaces()));
+        operator.register(
+                new BackupReconciler(client, events, metrics, InstantSource.system(), settings.operatorImage()),
+                controller -> Framework.configureAny(controller, settings.namespaces()));
         health = new HealthServer(settings.port(), this::whyUnready, registry::scrape);
         if (!settings.leaderElection()) {
             metrics.leads(true);

@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.app;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.local.LocalCommand;
 import io.redisreplicaset.operator.plugin.KubectlCommand;
+import io.redisreplicaset.operator.transfer.TransferCommand;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -20,7 +21,13 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = RrsVersion.class,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {LocalCommand.class, OperatorCommand.class, VersionCommand.class, HelpCommand.class})
+        subcommands = {
+            LocalCommand.class,
+            OperatorCommand.class,
+            TransferCommand.class,
+            VersionCommand.class,
+            HelpCommand.class
+        })
 public final class RrsMain implements Callable<Integer> {
     private static final int WRONG_USAGE = 2;
     private static final int HELP_COLUMNS = 100;

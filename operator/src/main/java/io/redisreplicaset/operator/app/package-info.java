@@ -1,7 +1,7 @@
 /// The program `rrs`: its command line, and the processes that it can be.
 ///
 /// ```
-///   RrsMain ──► Commands of the line            rrs operator | rrs version | …
+///   RrsMain ──► Commands of the line            rrs operator | rrs transfer | …
 ///                    │
 ///              OperatorCommand ──► OperatorProcess: client, reconciler, leadership, health
 /// ```

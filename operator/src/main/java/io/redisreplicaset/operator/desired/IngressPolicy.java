@@ -30,6 +30,7 @@ public final class IngressPolicy {
         String name = set.getMetadata().getName();
         List<NetworkPolicyPeer> peers = new ArrayList<>();
         peers.add(pods(Optional.of(set.getMetadata().getNamespace()), Labels.selector(name)));
+        peers.add(pods(Optional.of(set.getMetadata().getNamespace()), Map.of(BackupJobs.SET_LABEL, name)));
         peers.add(pods(operatorNamespace, OPERATOR));
         peers.addAll(clients(set));
         return new NetworkPolicyBuilder()

@@ -108,7 +108,7 @@ public final class NodeContainer {
                         .build();
     }
 
-    private static SecurityContext security() {
+    static SecurityContext security() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withReadOnlyRootFilesystem(true)
@@ -126,7 +126,7 @@ public final class NodeContainer {
                 .build();
     }
 
-    private static VolumeMount mount(String volume, String path, boolean isReadOnly) {
+    static VolumeMount mount(String volume, String path, boolean isReadOnly) {
         return new VolumeMountBuilder()
                 .withName(volume)
                 .withMountPath(path)

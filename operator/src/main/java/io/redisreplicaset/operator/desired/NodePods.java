@@ -122,7 +122,7 @@ public final class NodePods {
                 .build();
     }
 
-    private static PodSecurityContext security() {
+    static PodSecurityContext security() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(USER)
@@ -165,7 +165,7 @@ public final class NodePods {
                 .build();
     }
 
-    private static Volume whole(String volume, String secret) {
+    static Volume whole(String volume, String secret) {
         return new VolumeBuilder()
                 .withName(volume)
                 .withNewSecret()
@@ -175,7 +175,7 @@ public final class NodePods {
                 .build();
     }
 
-    private static Volume secret(String volume, AuthSpec.SecretRef secret) {
+    static Volume secret(String volume, AuthSpec.SecretRef secret) {
         return new VolumeBuilder()
                 .withName(volume)
                 .withNewSecret()

@@ -12,6 +12,8 @@
 /// | [NodeSecret] | Secret `<set>-auth`, where the user named none; `<set>-internal`; `<set>-profile` |
 /// | [ConnectionSecret] | Secret `<set>-connection`, for applications |
 /// | [TlsSecret] | Secrets `<set>-tls-nodes` and `<set>-tls-ca`; [TlsSetup] is the TLS that a pod is made with |
+/// | [BackupJobs] | the Jobs of a backup; [BackupNames] says what they and its files are called |
+/// | [RestoreContainer], `TransferContainer` | the init container of a restore; what it shares with those Jobs |
 /// | [NodeAccount] | ServiceAccount `<set>`, which may do nothing |
 /// | [DisruptionBudget] | PodDisruptionBudget `<set>` |
 /// | [IngressPolicy] | NetworkPolicy `<set>`, where the spec asks for one |

@@ -184,7 +184,9 @@ final class Election {
         boolean allAccountedFor = groups.stream().allMatch(rule::allAreAccountedFor);
         boolean nobodyElseHoldsMore = view.intent().durability() == Durability.ASYNC && allAccountedFor;
         Optional<String> lacking = nobodyElseHoldsMore ? rule.lacking(groups) : lacking(rule);
-        if (lacking.isEmpty() && holdNothingAlthoughBegun(voters) && (!allAccountedFor || learnersHoldData())) {
+        if (lacking.isEmpty()
+                && holdNothingAlthoughBegun(voters)
+                && (!allAccountedFor || learnersHoldData() || backupWasNeverCopied())) {
             lacking = Optional.of("none of those that answer holds any data, and others may");
         }
         if (lacking.isPresent()) {
@@ -279,6 +281,15 @@ final class Election {
     private static boolean holdNothingAlthoughBegun(Map<String, Candidate> voters) {
         return voters.values().stream()
                 .noneMatch(candidate -> candidate.status().hasHistory());
+    }
+
+    /// Asked where no voter holds anything: the one node that had the backup went before another had a copy of it.
+    private boolean backupWasNeverCopied() {
+        SetRecord record = view.record();
+        return view.intent().isRestored()
+                && record.master()
+                        .filter(master -> master.epoch() > record.rootEpoch())
+                        .isEmpty();
     }
 
     /// A node that has no vote has what no voter has: nothing is to be decided over its head.

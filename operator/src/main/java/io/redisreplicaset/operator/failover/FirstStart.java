@@ -37,7 +37,20 @@ record FirstStart(ClusterView view, Optional<Voter> preferred, List<Candidate> p
         return !status.intact() && status.promisedEpoch() > view.record().epoch();
     }
 
+    /// The first node of a restored set starts only when it has the backup. Any other one would begin with nothing.
+    private boolean lacksTheBackup() {
+        return view.intent().isRestored()
+                && !view.record().isInitialized()
+                && promisers.stream()
+                        .noneMatch(candidate -> candidate.status().hasHistory()
+                                || candidate.voter().name().equals(view.intent().name(0)));
+    }
+
     ElectionResult result() {
+        if (lacksTheBackup()) {
+            return new ElectionResult.Lacking(
+                    "the first start waits for " + view.intent().name(0) + ", which restores the backup", false);
+        }
         return promisers.stream()
                 .filter(candidate -> candidate.status().priority() > 0)
                 .min(new CandidateOrder(preferred))

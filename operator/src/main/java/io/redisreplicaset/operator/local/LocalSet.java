@@ -221,7 +221,8 @@ final class LocalSet implements SetRuntime {
                 intent.switchoverTo(),
                 intent.allowDataLoss(),
                 intent.hasOwnConfig(),
-                intent.upkeep());
+                intent.upkeep(),
+                intent.isRestored());
     }
 
     @Override

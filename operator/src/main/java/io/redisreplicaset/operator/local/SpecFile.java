@@ -97,6 +97,12 @@ final class SpecFile {
         if (set.getSpec().tls() != null) {
             problems.add(new Problem("spec.tls", "nothing, since rrs local has no Secrets", "a request for TLS"));
         }
+        if (set.getSpec().backup() != null) {
+            problems.add(new Problem("spec.backup", "nothing, since rrs local has no Jobs", "a store"));
+        }
+        if (set.getSpec().bootstrap() != null) {
+            problems.add(new Problem("spec.bootstrap", "nothing, since rrs local has no backups", "a backup"));
+        }
         if (before != null) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
             String name = before.getMetadata().getName();

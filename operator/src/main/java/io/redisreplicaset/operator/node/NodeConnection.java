@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.net.InetSocketAddress;
@@ -164,6 +165,19 @@ public final class NodeConnection implements AutoCloseable {
         }
         in.unread(first);
         return Optional.of(read(timeout, timeout));
+    }
+
+    /// Bytes that are too many for a reply.
+    ///
+    /// @param content is good for as long as the connection is open
+    public record Payload(long bytes, InputStream content) {}
+
+    /// What answers `SYNC`.
+    ///
+    /// @param silence for each wait for bytes, those of the content too
+    public Payload payload(Duration silence) throws IOException {
+        socket.setSoTimeout(millis(silence));
+        return new Payload(reader.payloadLength(), in);
     }
 
     /// The next reply.

@@ -33,6 +33,23 @@ final class RespReader {
         return read(0);
     }
 
+    /// Reads up to the first byte of a snapshot. Empty lines before it are signs of life.
+    long payloadLength() throws IOException {
+        int kind = next();
+        while (kind == '\n') {
+            kind = next();
+        }
+        String line = line();
+        if (kind != '$') {
+            throw new ProtocolException("wanted a snapshot, got " + (char) kind + line);
+        }
+        long length = whole(line, "the length of a snapshot");
+        if (length <= 0) {
+            throw new ProtocolException("the length of a snapshot: wanted 1 or more, got " + length);
+        }
+        return length;
+    }
+
     private RespReply read(int depth) throws IOException {
         if (depth > MAX_DEPTH) {
             throw new ProtocolException("a reply is nested deeper than " + MAX_DEPTH);

@@ -16,6 +16,7 @@ record Cluster(
         SetPods pods,
         NodeClaims claims,
         MasterSlices slices,
+        Backups backups,
         SetEvents events,
         OperatorMetrics metrics,
         InstantSource steadyClock,

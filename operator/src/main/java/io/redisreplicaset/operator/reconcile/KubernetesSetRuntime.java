@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.coordinator.ProfileKeeper;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
@@ -47,6 +48,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetStore store;
     private final VolumeCare volumes;
     private final TlsCare tls;
+    private final BackupCare backups;
+    private final RestoreCare restore;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
     private final Commands commands;
@@ -64,6 +67,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.volumes = new VolumeCare(cluster);
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
+        this.backups = new BackupCare(cluster);
+        this.restore = new RestoreCare(cluster);
         this.secrets = secrets;
         this.profiles = new ProfileKeeper(this, secrets, cluster.steadyClock());
         this.commands = commands;
@@ -86,6 +91,24 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     TlsCare tls() {
         return tls;
+    }
+
+    BackupCare backups() {
+        return backups;
+    }
+
+    /// Whether the set can't begin, for lack of the backup that it is to begin with. Its status says so then.
+    boolean awaitsBackup() {
+        RedisReplicaSet set = wanted;
+        Optional<String> obstacle = restore.obstacle(set);
+        obstacle.ifPresent(why -> reportAside(
+                status -> restore.describe(set, status).toBuilder()
+                        .observedGeneration(set.getMetadata().getGeneration())
+                        .phase(Phase.CREATING)
+                        .phaseReason(why)
+                        .build(),
+                Phase.CREATING));
+        return obstacle.isPresent();
     }
 
     RedisReplicaSet wanted() {
@@ -125,7 +148,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
-        return IntentReader.intent(set, PodRevision.of(set.getSpec(), image(), tls.setup(set)));
+        return IntentReader.intent(set, PodRevision.of(set.getSpec(), image(), tls.setup(set)))
+                .restored(RestorePlan.isWanted(set));
     }
 
     /// What a node that is made now runs.
@@ -194,7 +218,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         int ordinal = ordinal(set, node);
         cluster.claims().create(set, ordinal);
-        cluster.pods().create(NodePods.pod(set, ordinal, NodeRole.JOINING, image(), tls.setup(set)));
+        Pod pod = NodePods.pod(set, ordinal, NodeRole.JOINING, image(), tls.setup(set));
+        cluster.pods().create(restore.prepare(set, stored.getStatus(), ordinal, pod));
     }
 
     @Override
@@ -252,6 +277,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             status = tls.describe(judged, volumes.see(judged, view, status));
+            status = backups.describe(judged, restore.describe(judged, status));
             if (status.equals(stored.getStatus())) {
                 break;
             }

@@ -34,6 +34,7 @@ final class PodTrouble {
         }
         String name = pod.getMetadata().getName();
         return unscheduled(status)
+                .or(() -> unprepared(status))
                 .or(() -> node(status).flatMap(PodTrouble::notRunning))
                 .map(why -> new Trouble(name + " " + why.sentence(), why.isRefusal()));
     }
@@ -44,6 +45,14 @@ final class PodTrouble {
                         "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
                 .map(PodCondition::getMessage)
                 .map(message -> new Trouble("finds no host: " + message, false))
+                .findFirst();
+    }
+
+    /// An init container is ready once it has done its work.
+    private static Optional<Trouble> unprepared(PodStatus status) {
+        return status.getInitContainerStatuses().stream()
+                .filter(container -> !Boolean.TRUE.equals(container.getReady()))
+                .flatMap(container -> notRunning(container).stream())
                 .findFirst();
     }
 

@@ -25,6 +25,7 @@ import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -45,12 +46,16 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
+    /// A backup wakes the set that it was taken of, and not one that waits for it.
+    private static final Duration BACKUP_WAIT = Duration.ofSeconds(2);
+
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
     private final InstantSource steadyClock;
     private final InstantSource wallClock;
     private final String dataNodeImage;
+    private final String operatorImage;
     private final String coordinator;
     private final WatchedSets sets = new WatchedSets();
     private @Nullable Parts parts;
@@ -59,6 +64,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private record Parts(Cluster cluster, SetEventSources sources, ChildObjects children, PodCare care) {}
 
     /// @param dataNodeImage of sets that name none
+    /// @param operatorImage restores backups
     /// @param coordinator the identity of this process among all that ever coordinate a set
     public SetReconciler(
             KubernetesClient client,
@@ -67,7 +73,9 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             InstantSource steadyClock,
             InstantSource wallClock,
             String dataNodeImage,
+            String operatorImage,
             String coordinator) {
+        this.operatorImage = operatorImage;
         this.client = client;
         this.events = events;
         this.metrics = metrics;
@@ -89,11 +97,24 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         SetPods pods = new SetPods(client, sources.pods, overlay, metrics);
         NodeClaims claims = new NodeClaims(client, sources, events, metrics);
         MasterSlices slices = new MasterSlices(client, sources.slices, metrics);
+        Backups backups = Backups.watch(context, operatorImage);
         Cluster cluster = new Cluster(
-                client, pods, claims, slices, events, metrics, steadyClock, wallClock, dataNodeImage, coordinator);
+                client,
+                pods,
+                claims,
+                slices,
+                backups,
+                events,
+                metrics,
+                steadyClock,
+                wallClock,
+                dataNodeImage,
+                coordinator);
         parts = new Parts(
                 cluster, sources, new ChildObjects(client, sources, metrics), new PodCare(pods, events, wallClock));
-        return sources.all();
+        List<EventSource<?, RedisReplicaSet>> all = new ArrayList<>(sources.all());
+        all.add(backups.cache());
+        return all;
     }
 
     @Override
@@ -136,7 +157,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         if (set.getStatus().phase() == Phase.PAUSED) {
             events.tell(watched.reference(), Reason.RESUMED, "The operator looks after the set again");
         }
-        return settle(watched, set, here);
+        Duration wait = settle(watched, set, here);
+        return watched.runtime().backups().tend(watched.runtime().stored(), wait);
     }
 
     private WatchedSet watch(RedisReplicaSet set, Parts here) {
@@ -151,6 +173,9 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         }
         if (here.cluster().claims().inherit(set)) {
             return SHORTEST_WAIT;
+        }
+        if (watched.runtime().awaitsBackup()) {
+            return BACKUP_WAIT;
         }
         here.children()
                 .apply(set)

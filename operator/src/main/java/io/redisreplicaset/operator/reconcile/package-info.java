@@ -26,6 +26,8 @@
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |
 /// | `SetSecrets` | the Secrets: passwords, the profile, and how applications connect |
 /// | `TlsCare`, `TlsSecrets` | renews certificates, and paces a migration to TLS; the Secrets of that |
+/// | [BackupReconciler], `Backups` | one step of one backup; the backups as sets see them |
+/// | `BackupCare`, `RestoreCare` | a set's schedule and retention; its beginning with a backup |
 /// | `NamedSecrets` | reads and writes one Secret |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |

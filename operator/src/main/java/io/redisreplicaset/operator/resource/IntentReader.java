@@ -40,7 +40,8 @@ public final class IntentReader {
                 annotation(set, SWITCHOVER_TO).filter(nodeNames(set)::contains),
                 allowedEpoch(set),
                 !spec.config().isEmpty(),
-                UpkeepReader.upkeep(set, revision));
+                UpkeepReader.upkeep(set, revision),
+                false);
     }
 
     /// What is wrong with the annotations; such a command is as good as not given.

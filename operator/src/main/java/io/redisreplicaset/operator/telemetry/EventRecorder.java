@@ -147,7 +147,7 @@ public final class EventRecorder implements AutoCloseable {
         return new EventBuilder(named(set, name))
                 .withNewInvolvedObject()
                 .withApiVersion(RedisReplicaSet.GROUP + "/" + RedisReplicaSet.VERSION)
-                .withKind("RedisReplicaSet")
+                .withKind(set.kind())
                 .withNamespace(set.namespace())
                 .withName(set.name())
                 .withUid(set.uid())

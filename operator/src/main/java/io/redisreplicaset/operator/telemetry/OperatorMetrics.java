@@ -54,6 +54,7 @@ public final class OperatorMetrics {
     public record FailoverFigures(String kind, String outcome, Duration detect, Duration total) {}
 
     private final MeterRegistry registry;
+    private final BackupGauges backups;
     private final Map<SetReference, SetFigures> sets = new ConcurrentHashMap<>();
     private final Map<SetReference, List<Gauge>> gauges = new ConcurrentHashMap<>();
     private final Map<SetReference, Instant> certificateEnds = new ConcurrentHashMap<>();
@@ -62,6 +63,7 @@ public final class OperatorMetrics {
 
     public OperatorMetrics(MeterRegistry registry) {
         this.registry = registry;
+        this.backups = new BackupGauges(registry);
         for (Phase phase : Phase.values()) {
             // rrs_operator_sets{phase}
             Gauge.builder("rrs.operator.sets", sets, known -> count(known, phase))
@@ -117,8 +119,13 @@ public final class OperatorMetrics {
                         _ -> certificateEnds.getOrDefault(set, end.get()).getEpochSecond()));
     }
 
+    public BackupGauges backups() {
+        return backups;
+    }
+
     /// It is not looked after any more.
     public void forget(SetReference set) {
+        backups.forget(set);
         certificateEnds(set, Optional.empty());
         sets.remove(set);
         List<Gauge> gone = gauges.remove(set);

@@ -17,6 +17,7 @@
 /// | [EventRecorder] | Events of the core API: written, or counted up where the same is said again |
 /// | [EventMemory], [EventBudget] | which of them are the same, and how many one set may cause |
 /// | [OperatorMetrics] | every metric of the operator, with its name |
+/// | [BackupGauges] | those that tell when a set was backed up |
 /// | [SetReference] | which set something is about |
 @NullMarked
 package io.redisreplicaset.operator.telemetry;

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 /// @param switchoverTo the name of the node that should be master, by request
 /// @param allowDataLoss the epoch at which the user allowed to go on with less than everything
 /// @param hasOwnConfig the user wrote some of the nodes' configuration, which they may refuse
+/// @param isRestored the set begins with a backup, which its first node brings
 public record SetIntent(
         String setName,
         int replicas,
@@ -30,7 +31,8 @@ public record SetIntent(
         Optional<String> switchoverTo,
         OptionalLong allowDataLoss,
         boolean hasOwnConfig,
-        Upkeep upkeep) {
+        Upkeep upkeep,
+        boolean isRestored) {
     public SetIntent {
         if (replicas < 1) {
             throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
@@ -64,7 +66,8 @@ public record SetIntent(
                 switchoverTo,
                 allowDataLoss,
                 hasOwnConfig,
-                Upkeep.DEFAULT);
+                Upkeep.DEFAULT,
+                false);
     }
 
     public SetIntent with(Upkeep other) {
@@ -81,7 +84,26 @@ public record SetIntent(
                 switchoverTo,
                 allowDataLoss,
                 hasOwnConfig,
-                other);
+                other,
+                isRestored);
+    }
+
+    public SetIntent restored(boolean fromBackup) {
+        return new SetIntent(
+                setName,
+                replicas,
+                durability,
+                writeQuorum,
+                topology,
+                detectionTimeout,
+                disks,
+                failoverEnabled,
+                revision,
+                switchoverTo,
+                allowDataLoss,
+                hasOwnConfig,
+                upkeep,
+                fromBackup);
     }
 
     public boolean fences(String name) {

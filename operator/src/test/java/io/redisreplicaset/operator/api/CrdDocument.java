@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.crdv2.generator.CRDGenerator;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +34,17 @@ final class CrdDocument {
     private CrdDocument() {}
 
     static ObjectNode generate() {
+        return CrdPolish.polished(generate(RedisReplicaSet.class));
+    }
+
+    static ObjectNode generateOfBackups() {
+        return CrdPolish.polishedOfBackups(generate(RedisReplicaSetBackup.class));
+    }
+
+    private static ObjectNode generate(Class<? extends HasMetadata> kind) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new CRDGenerator()
-                .customResourceClasses(RedisReplicaSet.class)
+                .customResourceClasses(kind)
                 .forCRDVersions("v1")
                 .withOutput(new CRDGenerator.CRDOutput<ByteArrayOutputStream>() {
                     @Override
@@ -48,8 +57,7 @@ final class CrdDocument {
                 })
                 .generate();
         try {
-            ObjectNode generated = (ObjectNode) YAML.readTree(bytes.toString(StandardCharsets.UTF_8));
-            return CrdPolish.polished(generated);
+            return (ObjectNode) YAML.readTree(bytes.toString(StandardCharsets.UTF_8));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

@@ -30,8 +30,20 @@ final class CrdDriftTest {
     }
 
     @Test
+    void the_crd_of_backups_is_that_of_the_model_in_both_places() {
+        String text = CrdDocument.text(CrdDocument.generateOfBackups());
+        for (String path : List.of(CrdDocument.PATH, CrdDocument.CHART_PATH)) {
+            new CommittedFile(path.replace("redisreplicasets.", "redisreplicasetbackups."))
+                    .mustBe(text, CrdDriftTest.class);
+        }
+    }
+
+    @Test
     void the_reference_is_that_of_the_model() {
-        new CommittedFile("config/docs/crd-reference.md").mustBe(CrdReference.of(crd), CrdDriftTest.class);
+        new CommittedFile("config/docs/crd-reference.md")
+                .mustBe(
+                        CrdReference.of(crd) + CrdReference.ofBackups(CrdDocument.generateOfBackups()),
+                        CrdDriftTest.class);
     }
 
     @Test

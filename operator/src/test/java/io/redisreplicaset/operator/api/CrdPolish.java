@@ -33,7 +33,7 @@ final class CrdPolish {
 
     static ObjectNode polished(ObjectNode crd) {
         ObjectNode version = (ObjectNode) crd.at("/spec/versions/0");
-        orderColumns((ArrayNode) version.get("additionalPrinterColumns"));
+        orderColumns((ArrayNode) version.get("additionalPrinterColumns"), RedisReplicaSet.class);
         ObjectNode root = (ObjectNode) CrdDocument.schema(crd);
         root.put("description", DESCRIPTION);
         root.putArray("required").add("spec");
@@ -46,8 +46,20 @@ final class CrdPolish {
         return crd;
     }
 
-    private static void orderColumns(ArrayNode columns) {
-        List<String> order = Arrays.stream(RedisReplicaSet.class.getAnnotationsByType(AdditionalPrinterColumn.class))
+    static ObjectNode polishedOfBackups(ObjectNode crd) {
+        orderColumns((ArrayNode) crd.at("/spec/versions/0/additionalPrinterColumns"), RedisReplicaSetBackup.class);
+        ObjectNode root = (ObjectNode) CrdDocument.schema(crd);
+        root.put("description", "One backup of a RedisReplicaSet. Deleting it removes no file.");
+        root.putArray("required").add("spec");
+        schema((ObjectNode) root.at("/properties/spec"), BackupSpec.class);
+        describe((ObjectNode) root.at("/properties/spec"), "What is backed up, and where to.");
+        schema((ObjectNode) root.at("/properties/status"), BackupStatus.class);
+        describe((ObjectNode) root.at("/properties/status"), "How far the backup is, and where.");
+        return crd;
+    }
+
+    private static void orderColumns(ArrayNode columns, Class<?> kind) {
+        List<String> order = Arrays.stream(kind.getAnnotationsByType(AdditionalPrinterColumn.class))
                 .map(AdditionalPrinterColumn::name)
                 .toList();
         List<JsonNode> sorted = columns.valueStream()

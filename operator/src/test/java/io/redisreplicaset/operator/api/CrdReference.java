@@ -35,6 +35,19 @@ final class CrdReference {
         return page.toString();
     }
 
+    /// The end of the page.
+    static String ofBackups(JsonNode crd) {
+        StringBuilder page = new StringBuilder(
+                "\n# The fields of a RedisReplicaSetBackup\n\nShort name `rrsbackup`: [backup.md](backup.md).\n\n");
+        page.append("| field | type | default | meaning |\n|---|---|---|---|\n");
+        JsonNode schema = CrdDocument.schema(crd);
+        for (String part : List.of("spec", "status")) {
+            rows(part, schema.at("/properties/" + part), page);
+        }
+        rules("", schema, page.append("\n"));
+        return page.toString();
+    }
+
     private static void rows(String path, JsonNode schema, StringBuilder page) {
         for (var property : schema.path("properties").properties()) {
             String field = path + "." + property.getKey();

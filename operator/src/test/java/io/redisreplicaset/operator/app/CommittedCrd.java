@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -19,8 +21,12 @@ final class CommittedCrd {
     private CommittedCrd() {}
 
     static JsonNode read() {
+        return read("redisreplicasets");
+    }
+
+    private static JsonNode read(String plural) {
         try {
-            return new YAMLMapper().readTree(new CommittedFile("crds/redisreplicasets.redisreplicaset.io.yaml").text());
+            return new YAMLMapper().readTree(new CommittedFile("crds/" + plural + ".redisreplicaset.io.yaml").text());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -35,13 +41,19 @@ final class CommittedCrd {
         return crd;
     }
 
+    /// That of backups comes with it: an operator does not start without.
     static void apply(KubernetesClient client, JsonNode crd) {
+        apply(client, crd, RedisReplicaSet.class);
+        apply(client, read("redisreplicasetbackups"), RedisReplicaSetBackup.class);
+    }
+
+    private static void apply(KubernetesClient client, JsonNode crd, Class<? extends HasMetadata> kind) {
         client.resource(new ObjectMapper().convertValue(crd, CustomResourceDefinition.class))
                 .forceConflicts()
                 .serverSideApply();
         await().atMost(OperatedSet.PATIENCE)
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(client.resources(RedisReplicaSet.class)
+                .untilAsserted(() -> assertThat(client.resources(kind)
                                 .inNamespace("default")
                                 .list()
                                 .getItems())

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.desired.Labels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -41,6 +42,7 @@ final class FakeKubelet implements AutoCloseable {
     private final Path folder;
     private final PodAddresses addresses = new PodAddresses();
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
+    private final FakeTransfers transfers;
     private final Thread thread;
     private volatile boolean isClosed;
 
@@ -51,6 +53,7 @@ final class FakeKubelet implements AutoCloseable {
         this.namespace = namespace;
         this.program = program;
         this.folder = folder;
+        this.transfers = new FakeTransfers(client, namespace, folder);
         this.thread = Thread.ofPlatform().name("kubelet").start(this::run);
     }
 
@@ -76,7 +79,12 @@ final class FakeKubelet implements AutoCloseable {
     /// would know why.
     private void lookAtAll() {
         try {
-            client.pods().inNamespace(namespace).list().getItems().forEach(this::look);
+            client.pods()
+                    .inNamespace(namespace)
+                    .withLabel(Labels.SET)
+                    .list()
+                    .getItems()
+                    .forEach(this::look);
         } catch (RuntimeException failed) {
             System.err.println("kubelet of " + namespace + ": " + failed);
         }
@@ -89,6 +97,9 @@ final class FakeKubelet implements AutoCloseable {
             if (pod.getMetadata().getDeletionTimestamp() != null) {
                 end(pod, container);
             } else if (container == null) {
+                if (!transfers.initialize(pod, disk(pod))) {
+                    return;
+                }
                 Container made = new Container(pod, addresses.next());
                 containers.put(uid, made);
                 Thread.ofVirtual().name("probe-" + pod.getMetadata().getName()).start(made::probe);
@@ -100,6 +111,17 @@ final class FakeKubelet implements AutoCloseable {
         } catch (KubernetesClientException gone) {
             // The next look tells.
         }
+    }
+
+    private Path disk(Pod pod) {
+        boolean hasClaim = pod.getSpec().getVolumes().getFirst().getPersistentVolumeClaim() != null;
+        return folder.resolve(
+                hasClaim ? pod.getMetadata().getName() : pod.getMetadata().getUid());
+    }
+
+    /// Jobs run only when a test says so.
+    FakeTransfers transfers() {
+        return transfers;
     }
 
     private void end(Pod pod, @Nullable Container container) {
@@ -139,10 +161,7 @@ final class FakeKubelet implements AutoCloseable {
         Container(Pod pod, String address) throws IOException {
             this.pod = pod;
             this.address = address;
-            boolean hasClaim =
-                    pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
-            this.disk = folder.resolve(
-                    hasClaim ? pod.getMetadata().getName() : pod.getMetadata().getUid());
+            this.disk = disk(pod);
             // A pod that no scheduler has bound is gone at once when it is deleted, and its process still has the disk.
             containers.values().stream()
                     .filter(earlier -> earlier.disk.equals(disk))
@@ -167,7 +186,7 @@ final class FakeKubelet implements AutoCloseable {
             command.set(
                     command.indexOf("--replicaset-profile-copy") + 1,
                     disk.resolve("copy").toString());
-            command.addAll(List.of("--bind", address, "--admin-bind", address));
+            command.addAll(List.of("--bind", address, "--admin-bind", address, "--enable-debug-command", "yes"));
             // No Sentinel port: Debian's redis-sentinel may hold 26379 on every address of this machine.
             command.addAll(List.of("--replicaset-sentinel-port", "0"));
             ProcessBuilder builder = new ProcessBuilder(command)

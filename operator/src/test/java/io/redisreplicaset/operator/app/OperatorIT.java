@@ -411,7 +411,7 @@ final class OperatorIT {
                 .withKubernetesSerialization(ClusterClient.serialization())
                 .build();
         OperatorProcess process = new OperatorProcess(
-                new OperatorSettings(Set.of(namespace), image, false, "lease", namespace, 0), own, pod);
+                new OperatorSettings(Set.of(namespace), image, "operator:1", false, "lease", namespace, 0), own, pod);
         process.start();
         return process;
     }

@@ -34,12 +34,19 @@ final class RrsMainTest {
                         "--no-leader-election",
                         "--leader-election-lease=mine",
                         "--leader-election-namespace=there",
+                        "--operator-image=operator:2",
                         "--port=0")
                 .settings();
 
         assertThat(settings)
                 .isEqualTo(new OperatorSettings(
-                        Set.of("market", "bank"), "registry.example.com/node:1", false, "mine", "there", 0));
+                        Set.of("market", "bank"),
+                        "registry.example.com/node:1",
+                        "operator:2",
+                        false,
+                        "mine",
+                        "there",
+                        0));
     }
 
     @Test

@@ -39,6 +39,34 @@ final class FirstStartTest {
     }
 
     @Test
+    void a_restored_set_never_begins_without_the_node_that_has_the_backup() {
+        SetSketch set = SetSketch.justMade(3).with(0, NodeSketch::silent);
+        set.isRestored = true;
+        set.allowDataLoss = OptionalLong.of(0);
+
+        ElectionResult impatient =
+                new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true).forecast();
+
+        assertThat(lacking(impatient).why()).isEqualTo("the first start waits for cache-0, which restores the backup");
+    }
+
+    @Test
+    void a_restored_set_that_loses_its_first_master_before_any_copy_waits_for_a_person() {
+        SetSketch set = SetSketch.running(3).async().with(0, NodeSketch::onNewDisk);
+        for (int i = 0; i < 3; i++) {
+            set.node(i).holds(0, 0).empty = true;
+            set.node(i).rootEpoch = 0;
+        }
+        set.record(record -> record.withMaster(record.master().orElseThrow(), set.masterEpoch()));
+        assertThat(election(set, FailoverKind.FAILOVER).forecast()).isInstanceOf(ElectionResult.Won.class);
+
+        set.isRestored = true;
+
+        assertThat(lacking(election(set, FailoverKind.FAILOVER).forecast()).isRisk())
+                .isTrue();
+    }
+
+    @Test
     void a_node_that_brings_data_seeds_it() {
         SetSketch set = allPromisedFirst(3).with(2, node -> node.holds(1, 50));
 

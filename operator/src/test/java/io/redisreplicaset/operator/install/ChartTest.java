@@ -53,6 +53,7 @@ final class ChartTest {
         assertThat(manifests.names())
                 .containsExactlyInAnyOrder(
                         "CustomResourceDefinition/" + CRD,
+                        "CustomResourceDefinition/redisreplicasetbackups.redisreplicaset.io",
                         "ServiceAccount/" + NAME,
                         "ClusterRole/" + NAME,
                         "ClusterRole/" + NAME + "-view",
@@ -65,7 +66,8 @@ final class ChartTest {
                 .containsExactly(
                         "operator",
                         "--data-node-image=docker.io/redisreplicaset/node:0.1.0-SNAPSHOT",
-                        "--leader-election-lease=" + NAME);
+                        "--leader-election-lease=" + NAME,
+                        "--operator-image=docker.io/redisreplicaset/operator:0.1.0-SNAPSHOT");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class InstallIT {
 
     @TestFactory
     Stream<DynamicTest> takes_kustomizes() {
-        return Stream.of("config/default", "config/samples")
+        return Stream.of("config/default", "config/samples", "config/samples/backup")
                 .map(folder -> dynamicTest(folder, () -> {
                     Optional<Manifests> manifests = Manifests.ofKustomize(folder);
                     Assumptions.assumeTrue(manifests.isPresent(), "no kubectl on this machine");
@@ -75,6 +75,8 @@ final class InstallIT {
                         "watch redisreplicaset.io/redisreplicasets market",
                         "patch redisreplicaset.io/redisreplicasets market",
                         "update redisreplicaset.io/redisreplicasets/status market",
+                        "create batch/jobs market",
+                        "update redisreplicaset.io/redisreplicasetbackups/status market",
                         "create /pods market",
                         "delete /pods market",
                         "patch /pods market",
@@ -145,7 +147,7 @@ final class InstallIT {
                 .build();
         for (JsonNode document : manifests.documents()) {
             GenericKubernetesResource object = JSON.convertValue(document, GenericKubernetesResource.class);
-            if (object.getKind().equals("RedisReplicaSet")) {
+            if (object.getKind().matches("RedisReplicaSet.*|PersistentVolumeClaim")) {
                 object.getMetadata().setNamespace("market");
             }
             // A CRD that was just created is not served at once.

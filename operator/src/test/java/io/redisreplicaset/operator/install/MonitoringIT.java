@@ -80,6 +80,7 @@ final class MonitoringIT {
         SetReference cache = new SetReference("shop", "cache", "uid");
         metrics.saw(cache, new SetFigures(Phase.RUNNING, 1, 3, 3, true, true, 0));
         metrics.certificateEnds(cache, Optional.of(Instant.EPOCH));
+        metrics.backups().saw(cache, Optional.empty(), Optional.empty());
         metrics.probed(true, Duration.ofMillis(1));
         return registry.scrape();
     }

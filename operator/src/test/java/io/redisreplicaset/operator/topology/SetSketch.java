@@ -36,6 +36,7 @@ public final class SetSketch {
     public Optional<String> switchoverTo = Optional.empty();
     public OptionalLong allowDataLoss = OptionalLong.empty();
     public boolean hasOwnConfig;
+    public boolean isRestored;
     public int maxFanOut = 2;
     public UpdatePace pace = UpdatePace.DEFAULT;
     public Set<String> fenced = Set.of();
@@ -196,7 +197,8 @@ public final class SetSketch {
                 switchoverTo,
                 allowDataLoss,
                 hasOwnConfig,
-                new Upkeep(maxFanOut, pace, fenced, hibernated));
+                new Upkeep(maxFanOut, pace, fenced, hibernated),
+                isRestored);
     }
 
     /// The master's Service has led there for so long.

@@ -1,0 +1,8 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - to-a-bucket.yaml
+  - from-a-bucket.yaml
+  - to-a-volume.yaml
+  - once.yaml
+  - restored.yaml

@@ -1,0 +1,11 @@
+# A new set with the data of that backup. Passwords, TLS and settings are its own.
+apiVersion: redisreplicaset.io/v1alpha1
+kind: RedisReplicaSet
+metadata:
+  name: ledger-again
+spec:
+  replicas: 2
+  tls: {}
+  persistence: {enabled: true, size: 1Gi, reclaimPolicy: Delete}
+  bootstrap:
+    fromBackup: {name: before-the-upgrade}

@@ -1,0 +1,241 @@
+# Made from the classes of io.redisreplicaset.operator.api; CrdDriftTest says how to make it anew.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: redisreplicasetbackups.redisreplicaset.io
+spec:
+  group: redisreplicaset.io
+  names:
+    kind: RedisReplicaSetBackup
+    plural: redisreplicasetbackups
+    shortNames:
+    - rrsbackup
+    singular: redisreplicasetbackup
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.setName
+      name: SET
+      priority: 0
+      type: string
+    - jsonPath: .status.phase
+      name: PHASE
+      priority: 0
+      type: string
+    - jsonPath: .status.node
+      name: NODE
+      priority: 0
+      type: string
+    - jsonPath: .status.bytes
+      name: BYTES
+      priority: 0
+      type: integer
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      priority: 0
+      type: date
+    - jsonPath: .status.message
+      name: MESSAGE
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: One backup of a RedisReplicaSet. Deleting it removes no file.
+        properties:
+          spec:
+            description: "What is backed up, and where to."
+            properties:
+              setName:
+                description: The RedisReplicaSet of the same namespace that is backed up.
+                maxLength: 50
+                pattern: "^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$"
+                type: string
+              store:
+                description: "Where the backup goes. Default: spec.backup.store of the set."
+                properties:
+                  claimName:
+                    description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                    type: string
+                  s3:
+                    description: "A bucket of S3, or of any server that speaks its protocol."
+                    properties:
+                      bucket:
+                        description: Name of the bucket. It must exist.
+                        maxLength: 63
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        type: string
+                      endpoint:
+                        description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                        maxLength: 253
+                        pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                        type: string
+                      prefix:
+                        description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                        maxLength: 256
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        type: string
+                      region:
+                        description: "The region that requests are signed for. Default: us-east-1."
+                        maxLength: 63
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        type: string
+                      secretName:
+                        description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - bucket
+                    - secretName
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: has either s3 or claimName
+                  rule: has(self.s3) != has(self.claimName)
+            required:
+            - setName
+            type: object
+            x-kubernetes-validations:
+            - message: "a backup cannot be changed: make another one"
+              rule: self == oldSelf
+          status:
+            description: "How far the backup is, and where."
+            properties:
+              attempts:
+                description: Number of attempts that were begun; each has a Job and a file of its own.
+                format: int32
+                type: integer
+              bytes:
+                description: Size of that file.
+                format: int64
+                type: integer
+              conditions:
+                description: Whether it is completed.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: When the phase last changed.
+                      format: date-time
+                      type: string
+                    message:
+                      description: "One sentence why, for a person."
+                      maxLength: 1024
+                      type: string
+                    reason:
+                      description: The phase.
+                      maxLength: 128
+                      type: string
+                    status:
+                      description: True or False.
+                      enum:
+                      - "False"
+                      - "True"
+                      - Unknown
+                      type: string
+                    type:
+                      description: "Completed: the backup can be restored."
+                      maxLength: 63
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              message:
+                description: One sentence that explains the phase.
+                maxLength: 1024
+                type: string
+              node:
+                description: The node that it is taken from.
+                maxLength: 63
+                type: string
+              path:
+                description: "Path of the RDB file in that bucket or volume, once it is whole."
+                maxLength: 1024
+                type: string
+              phase:
+                description: How far the backup is.
+                enum:
+                - Completed
+                - Expiring
+                - Failed
+                - Pending
+                - Running
+                type: string
+              setUid:
+                description: UID of the set that it is taken of.
+                maxLength: 64
+                type: string
+              sha256:
+                description: "Its SHA-256, which also stands in <path>.sha256."
+                maxLength: 64
+                type: string
+              startedAt:
+                description: "When the last attempt began. A completed backup holds every write that was acknowledged before that, unless a failover lost it."
+                format: date-time
+                type: string
+              store:
+                description: Where it is kept.
+                properties:
+                  claimName:
+                    description: "A PersistentVolumeClaim of the same namespace, which you make and own."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                    type: string
+                  s3:
+                    description: "A bucket of S3, or of any server that speaks its protocol."
+                    properties:
+                      bucket:
+                        description: Name of the bucket. It must exist.
+                        maxLength: 63
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        type: string
+                      endpoint:
+                        description: "Scheme, host and port of the server. Default: Amazon's for the region."
+                        maxLength: 253
+                        pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                        type: string
+                      prefix:
+                        description: "Folder in the bucket under which new backups are put, for example clusters/prod."
+                        maxLength: 256
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                        type: string
+                      region:
+                        description: "The region that requests are signed for. Default: us-east-1."
+                        maxLength: 63
+                        pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
+                        type: string
+                      secretName:
+                        description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                        type: string
+                    required:
+                    - bucket
+                    - secretName
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: has either s3 or claimName
+                  rule: has(self.s3) != has(self.claimName)
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: metadata.name has at most 63 characters
+          rule: size(self.metadata.name) <= 63
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,113 @@
+package io.redisreplicaset.operator.api;
+
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The rules of `spec.backup` and `spec.bootstrap`, and of a store wherever it stands.
+final class BackupRules {
+    static final int WORD_CHARS = 63;
+    static final int PREFIX_CHARS = 256;
+    static final int PATH_CHARS = 1_024;
+    static final int SHA256_CHARS = 64;
+    static final int SCHEDULE_CHARS = 128;
+    static final int MAX_KEEP = 365;
+    static final int MIN_TIMEOUT_SECONDS = 30;
+    static final int MAX_TIMEOUT_SECONDS = 86_400;
+
+    /// Never begins with a dot, so that no path leads out of its folder.
+    private static final String WORD = "[A-Za-z0-9_][-A-Za-z0-9_.]*";
+
+    static final String WORD_REGEX = "^" + WORD + "$";
+    static final String PATH_REGEX = "^" + WORD + "(/" + WORD + ")*$";
+    static final String SHA256_REGEX = "^[0-9a-f]{64}$";
+
+    /// Has no room for a user and a password, which would show in a pod's arguments.
+    static final String ENDPOINT_REGEX = "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$";
+
+    /// The shape alone. What the fields mean is judged by the condition `BackedUp`: a set that is refused has no
+    /// failover, and a wrong hour is not worth that.
+    static final String SCHEDULE_REGEX = "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$";
+
+    private final SpecRules rules;
+
+    BackupRules(SpecRules rules) {
+        this.rules = rules;
+    }
+
+    /// @param old the last spec that was accepted, where the set is not new
+    void check(RedisReplicaSetSpec spec, @Nullable RedisReplicaSetSpec old) {
+        if (spec.backup() != null) {
+            policy(spec.backup());
+        }
+        if (spec.bootstrap() == null) {
+            return;
+        }
+        choice(spec.bootstrap().fromBackup());
+        if (old != null && old.unreadable().isEmpty() && old.bootstrap() == null) {
+            rules.problem("spec.bootstrap", "nothing, since only a new set is restored", "a backup");
+        }
+    }
+
+    private void policy(BackupPolicy policy) {
+        store("spec.backup.store", policy.store());
+        text("spec.backup.schedule", policy.schedule(), SCHEDULE_CHARS, SCHEDULE_REGEX, "the five fields of cron");
+        rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
+        int seconds = (int) BackupPolicy.timeout(policy).toSeconds();
+        rules.range("spec.backup.timeoutSeconds", seconds, MIN_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS);
+    }
+
+    private void choice(@Nullable BackupChoice choice) {
+        String field = "spec.bootstrap.fromBackup";
+        if (choice == null) {
+            rules.problem(field, "a backup", "nothing");
+            return;
+        }
+        boolean isClear = choice.name() == null
+                ? choice.store() != null && choice.path() != null
+                : choice.store() == null && choice.path() == null && choice.sha256() == null;
+        if (!isClear) {
+            rules.problem(field, "either name alone, or store and path", "another mix");
+        }
+        if (choice.store() != null) {
+            store(field + ".store", choice.store());
+        }
+        name(field + ".name", choice.name());
+        text(field + ".path", choice.path(), PATH_CHARS, PATH_REGEX, "a relative path");
+        text(field + ".sha256", choice.sha256(), SHA256_CHARS, SHA256_REGEX, "64 hex digits in lower case");
+    }
+
+    private void store(String field, @Nullable BackupStore store) {
+        if (store == null || (store.s3() == null) == (store.claimName() == null)) {
+            rules.problem(field, "either s3 or claimName", store == null || store.s3() == null ? "neither" : "both");
+            return;
+        }
+        name(field + ".claimName", store.claimName());
+        S3Spec s3 = store.s3();
+        if (s3 != null) {
+            String bucket = Objects.toString(s3.bucket(), "");
+            text(field + ".s3.bucket", bucket, WORD_CHARS, WORD_REGEX, "the name of a bucket");
+            text(field + ".s3.prefix", s3.prefix(), PREFIX_CHARS, PATH_REGEX, "a relative path");
+            text(
+                    field + ".s3.endpoint",
+                    s3.endpoint(),
+                    Bounds.OBJECT_NAME_CHARS,
+                    ENDPOINT_REGEX,
+                    "http(s)://host:port");
+            text(field + ".s3.region", s3.region(), WORD_CHARS, WORD_REGEX, "the name of a region");
+            name(field + ".s3.secretName", Objects.toString(s3.secretName(), ""));
+        }
+    }
+
+    private void name(String field, @Nullable String value) {
+        text(field, value, Bounds.OBJECT_NAME_CHARS, NameSyntax.OBJECT_REGEX, "the name of an object");
+    }
+
+    private void text(String field, @Nullable String value, int maxChars, String regex, String wanted) {
+        if (value != null && value.length() > maxChars) {
+            rules.length(field, value, maxChars);
+        } else if (value != null && !Pattern.matches(regex, value)) {
+            rules.problem(field, wanted, "'" + value + "'");
+        }
+    }
+}

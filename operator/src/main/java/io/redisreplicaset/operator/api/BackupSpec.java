@@ -1,0 +1,24 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/// What is to be backed up, and where to.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@ValidationRule(value = "self == oldSelf", message = "a backup cannot be changed: make another one")
+public record BackupSpec(
+        @JsonPropertyDescription("The RedisReplicaSet of the same namespace that is backed up.")
+        @Required
+        @Size(max = Bounds.SET_NAME_CHARS)
+        @Pattern(SetName.REGEX)
+        String setName,
+
+        @JsonPropertyDescription("Where the backup goes. Default: spec.backup.store of the set.") @Nullable
+        BackupStore store) {}

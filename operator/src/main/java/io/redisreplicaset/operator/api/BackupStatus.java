@@ -1,0 +1,100 @@
+package io.redisreplicaset.operator.api;
+
+import static com.fasterxml.jackson.annotation.JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// How far a backup is, and where. It changes only by an update that carries the resourceVersion, so two operators
+/// never begin two attempts.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record BackupStatus(
+        @JsonPropertyDescription("How far the backup is.")
+        @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+        @Nullable
+        BackupPhase phase,
+
+        @JsonPropertyDescription("One sentence that explains the phase.") @Size(max = SetCondition.MAX_MESSAGE_CHARS)
+        String message,
+
+        @JsonPropertyDescription("Number of attempts that were begun; each has a Job and a file of its own.")
+        int attempts,
+
+        @JsonPropertyDescription(
+                "When the last attempt began. A completed backup holds every write that was acknowledged"
+                        + " before that, unless a failover lost it.")
+        @JsonFormat(shape = JsonFormat.Shape.STRING)
+        @Nullable
+        Instant startedAt,
+
+        @JsonPropertyDescription("UID of the set that it is taken of.") @Size(max = 64) @Nullable
+        String setUid,
+
+        @JsonPropertyDescription("The node that it is taken from.") @Size(max = 63) @Nullable
+        String node,
+
+        @JsonPropertyDescription("Where it is kept.") @Nullable
+        BackupStore store,
+
+        @JsonPropertyDescription("Path of the RDB file in that bucket or volume, once it is whole.")
+        @Size(max = BackupRules.PATH_CHARS)
+        @Nullable
+        String path,
+
+        @JsonPropertyDescription("Size of that file.") @Nullable
+        Long bytes,
+
+        @JsonPropertyDescription("Its SHA-256, which also stands in <path>.sha256.")
+        @Size(max = BackupRules.SHA256_CHARS)
+        @Nullable
+        String sha256,
+
+        @JsonPropertyDescription("Whether it is completed.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
+        List<BackupCondition> conditions) {
+
+    /// Of a backup that nobody has looked at yet.
+    public static final BackupStatus NEW =
+            new BackupStatus(null, "", 0, null, null, null, null, null, null, null, List.of());
+
+    public BackupStatus {
+        message = Absent.orEmpty(message, SetCondition.MAX_MESSAGE_CHARS);
+        conditions = Absent.orEmpty(conditions);
+    }
+
+    /// When the phase last changed; empty before the first one.
+    public Optional<Instant> phaseSince() {
+        return conditions.stream().map(BackupCondition::lastTransitionTime).findFirst();
+    }
+
+    /// Equal to this one where phase and words are the same.
+    public BackupStatus in(BackupPhase next, String why, Instant now) {
+        BackupCondition completed = new BackupCondition(
+                "Completed",
+                ConditionStatus.of(next == BackupPhase.COMPLETED),
+                next.word(),
+                Absent.orEmpty(why, SetCondition.MAX_MESSAGE_CHARS),
+                phaseSince().filter(_ -> next == phase).orElse(now.truncatedTo(ChronoUnit.SECONDS)));
+        return new BackupStatus(
+                next, why, attempts, startedAt, setUid, node, store, path, bytes, sha256, List.of(completed));
+    }
+
+    public BackupStatus withNextAttempt(String ofSetUid, String fromNode, BackupStore to, Instant now) {
+        Instant begin = now.truncatedTo(ChronoUnit.SECONDS);
+        return new BackupStatus(
+                phase, message, attempts + 1, begin, ofSetUid, fromNode, to, null, null, null, conditions);
+    }
+
+    public BackupStatus withFile(String itsPath, long itsBytes, String itsSha256) {
+        return new BackupStatus(
+                phase, message, attempts, startedAt, setUid, node, store, itsPath, itsBytes, itsSha256, conditions);
+    }
+}

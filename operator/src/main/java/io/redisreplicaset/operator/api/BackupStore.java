@@ -1,0 +1,29 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/// Where backups are kept. The rules are those of [BackupRules], in the API server's language.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@ValidationRule(value = "has(self.s3) != has(self.claimName)", message = "has either s3 or claimName")
+public record BackupStore(
+        @JsonPropertyDescription("A bucket of S3, or of any server that speaks its protocol.") @Nullable
+        S3Spec s3,
+
+        @JsonPropertyDescription("A PersistentVolumeClaim of the same namespace, which you make and own.")
+        @Size(max = Bounds.OBJECT_NAME_CHARS)
+        @Pattern(NameSyntax.OBJECT_REGEX)
+        @Nullable
+        String claimName) {
+
+    /// A file of this store, as people would write it.
+    public String locate(String path) {
+        return s3 == null ? "claim " + claimName + ": " + path : "s3://" + s3.bucket() + "/" + path;
+    }
+}

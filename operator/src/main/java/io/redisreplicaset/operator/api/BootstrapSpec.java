@@ -1,0 +1,10 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+
+/// `spec.bootstrap`.
+public record BootstrapSpec(
+        @JsonPropertyDescription("The backup that the set begins with. It has no master until that is restored.")
+        @Required
+        BackupChoice fromBackup) {}

@@ -1,0 +1,87 @@
+package io.redisreplicaset.operator.backup;
+
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.SetCondition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// How well a set with `spec.backup` is backed up.
+///
+/// @param lastGood when the newest completed backup began
+/// @param overdueAt when the next good one is late; empty without a schedule
+public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, Optional<Instant> overdueAt) {
+    /// @param schedule that of the policy; empty where it has none, or none that can be read
+    /// @param backups all that name the set
+    public static BackupHealth of(
+            RedisReplicaSet set,
+            BackupPolicy policy,
+            Optional<Schedule> schedule,
+            List<RedisReplicaSetBackup> backups,
+            Instant now) {
+        List<RedisReplicaSetBackup> own = backups.stream()
+                .filter(backup -> Schedule.isOf(set, backup)
+                        || set.getMetadata().getUid().equals(backup.getStatus().setUid()))
+                .sorted(Retention.NEWEST_FIRST)
+                .toList();
+        Optional<RedisReplicaSetBackup> good = newest(own, Set.of(BackupPhase.COMPLETED));
+        Optional<Instant> lastGood = good.map(backup -> backup.getStatus().startedAt());
+        Instant since = lastGood.orElseGet(() -> Instant.parse(set.getMetadata().getCreationTimestamp()));
+        boolean isUnreadable = policy.schedule() != null && schedule.isEmpty();
+        Optional<Instant> overdueAt = isUnreadable
+                ? Optional.of(since)
+                : schedule.flatMap(times -> lastGood.isEmpty() ? Optional.of(since) : times.after(since))
+                        .map(due -> due.plus(BackupPolicy.timeout(policy)));
+        Optional<RedisReplicaSetBackup> failed = newest(own, Set.of(BackupPhase.COMPLETED, BackupPhase.FAILED))
+                .filter(backup -> backup.getStatus().phase() == BackupPhase.FAILED);
+        String last = good.map(backup ->
+                        "The last good backup is " + backup.getMetadata().getName() + ", of " + since)
+                .orElse("There is no good backup");
+        Verdict verdict;
+        if (isUnreadable) {
+            verdict = new Verdict(
+                    "InvalidSchedule",
+                    "spec.backup.schedule: wanted minute, hour, day, month and weekday as cron" + " has them, got '"
+                            + policy.schedule() + "'. " + last);
+        } else if (failed.isPresent()) {
+            verdict = new Verdict(
+                    Reason.BACKUP_FAILED.word(),
+                    last + ". " + failed.get().getMetadata().getName() + ": "
+                            + failed.get().getStatus().message());
+        } else if (good.isEmpty()) {
+            verdict = new Verdict("NoBackupYet", last);
+        } else {
+            verdict = new Verdict(
+                    overdueAt.filter(now::isAfter).isPresent() ? "BackupOverdue" : Reason.BACKUP_COMPLETED.word(),
+                    last);
+        }
+        return new BackupHealth(verdict.condition(set, now), lastGood, overdueAt);
+    }
+
+    private static Optional<RedisReplicaSetBackup> newest(List<RedisReplicaSetBackup> sorted, Set<BackupPhase> phases) {
+        return sorted.stream()
+                .filter(backup -> backup.getStatus().phase() != null
+                        && phases.contains(backup.getStatus().phase()))
+                .findFirst();
+    }
+
+    private record Verdict(String reason, String message) {
+        SetCondition condition(RedisReplicaSet set, Instant now) {
+            return new SetCondition(
+                    ConditionType.BACKED_UP,
+                    ConditionStatus.of(reason.equals(Reason.BACKUP_COMPLETED.word())),
+                    reason,
+                    message,
+                    now.truncatedTo(ChronoUnit.SECONDS),
+                    set.getMetadata().getGeneration());
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.redisreplicaset.operator.backup;
+
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.desired.BackupNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The next step of one backup.
+///
+/// @param set the one of the name that the backup says, if there is one
+public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaSet> set, Instant now) {
+    static final int MOST_ATTEMPTS = 3;
+
+    /// Longer than a failover takes.
+    static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
+
+    /// For a set that is missing, or has no master.
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    /// @param job of the last attempt, or of the removal where the backup expires
+    public BackupStep next(JobOutcome job) {
+        return switch (status().phase()) {
+            // A phase that is not known has attempts, and is left to the release that wrote it.
+            case null -> status().attempts() == 0 ? begin() : new BackupStep.Rest();
+            case PENDING -> status().attempts() > 0 && !hasLasted(BETWEEN_ATTEMPTS) ? new BackupStep.Wait() : begin();
+            case RUNNING -> follow(job);
+            case EXPIRING -> expire(job);
+            case COMPLETED, FAILED -> new BackupStep.Rest();
+        };
+    }
+
+    private BackupStep begin() {
+        Optional<RedisReplicaSet> own = ownSet();
+        if (own.isEmpty()) {
+            return status().attempts() > 0
+                    ? fail("Its set is gone")
+                    : await("There is no set " + backup.getSpec().setName());
+        }
+        Optional<BackupStore> store = Optional.ofNullable(status().store())
+                .or(() -> Optional.ofNullable(backup.getSpec().store()))
+                .or(() -> Optional.ofNullable(own.get().getSpec().backup()).map(BackupPolicy::store));
+        if (store.isEmpty()) {
+            return fail("spec.store: wanted a store, here or in spec.backup of the set, got none");
+        }
+        RedisReplicaSetStatus ofSet = own.get().getStatus();
+        Optional<String> node = source(ofSet);
+        if (node.isEmpty()) {
+            return await("The set has no master that serves: " + Objects.toString(ofSet.phaseReason(), "it is new"));
+        }
+        BackupStatus begun = status().withNextAttempt(own.get().getMetadata().getUid(), node.get(), store.get(), now);
+        return new BackupStep.Write(
+                begun.in(BackupPhase.RUNNING, taking(begun), now), Optional.of(Reason.BACKUP_STARTED));
+    }
+
+    /// A replica that is in sync, by choice not that of the attempt before; the master only where there is none.
+    private Optional<String> source(RedisReplicaSetStatus ofSet) {
+        boolean hasMaster = ofSet.failover() == null
+                && ofSet.nodes().stream()
+                        .anyMatch(node -> node.ready() && node.name().equals(ofSet.master()));
+        if (!hasMaster) {
+            return Optional.empty();
+        }
+        return ofSet.nodes().stream()
+                .filter(node -> node.role() == NodeRole.REPLICA && node.linkStatus() == LinkStatus.UP)
+                .filter(node -> node.ready() && node.intact())
+                .map(DataNodeStatus::name)
+                // The last node feeds no other one in a chain or a tree, and is the last to be elected.
+                .max(Comparator.comparing((String name) -> !name.equals(status().node()))
+                        .thenComparing(name -> name))
+                .or(() -> Optional.ofNullable(ofSet.master()));
+    }
+
+    private BackupStep follow(JobOutcome job) {
+        return switch (job) {
+            case JobOutcome.Absent() ->
+                ownSet().filter(own ->
+                                !hasLasted(BackupPolicy.timeout(own.getSpec().backup())))
+                        .<BackupStep>map(BackupStep.StartSaving::new)
+                        .orElseGet(() -> retry("its Job is gone, or could not be made"));
+            case JobOutcome.UnderWay(Optional<String> obstacle) ->
+                say(
+                        BackupPhase.RUNNING,
+                        taking(status())
+                                + obstacle.map(why -> "; its pod does not start: " + why)
+                                        .orElse(""),
+                        Optional.empty());
+            case JobOutcome.Succeeded(String words) ->
+                Receipt.of(words)
+                        .map(this::complete)
+                        .orElseGet(() -> retry("its pod is gone, and its checksum with it"));
+            case JobOutcome.Failed(String why) -> retry(why);
+        };
+    }
+
+    private BackupStep complete(Receipt receipt) {
+        String path = BackupNames.path(backup, status().attempts());
+        String words = Objects.requireNonNull(status().store()).locate(path) + ", " + receipt.line();
+        return new BackupStep.Write(
+                status().withFile(path, receipt.bytes(), receipt.sha256()).in(BackupPhase.COMPLETED, words, now),
+                Optional.of(Reason.BACKUP_COMPLETED));
+    }
+
+    private BackupStep retry(String why) {
+        String words = "Attempt " + status().attempts() + " of " + MOST_ATTEMPTS + " failed: " + why;
+        return status().attempts() < MOST_ATTEMPTS
+                ? say(BackupPhase.PENDING, words, Optional.of(Reason.BACKUP_INTERRUPTED))
+                : fail(words);
+    }
+
+    private BackupStep expire(JobOutcome job) {
+        return switch (job) {
+            case JobOutcome.Absent() ->
+                status().attempts() == 0 ? new BackupStep.Forget() : new BackupStep.StartRemoving();
+            case JobOutcome.UnderWay _ -> new BackupStep.Wait();
+            case JobOutcome.Succeeded _ -> new BackupStep.Forget();
+            // What kept a backup from being written keeps its remains from being removed, and such would pile up.
+            case JobOutcome.Failed _ when status().path() == null -> new BackupStep.Forget();
+            // The Job goes after a while, and is made again then.
+            case JobOutcome.Failed(String why) ->
+                say(
+                        BackupPhase.EXPIRING,
+                        "Its files could not be removed: " + why,
+                        Optional.of(Reason.BACKUP_NOT_REMOVED));
+        };
+    }
+
+    private BackupStep await(String why) {
+        return hasLasted(PATIENCE) ? fail(why) : say(BackupPhase.PENDING, why, Optional.empty());
+    }
+
+    private BackupStep fail(String why) {
+        return say(BackupPhase.FAILED, why, Optional.of(Reason.BACKUP_FAILED));
+    }
+
+    private BackupStep say(BackupPhase phase, String words, Optional<Reason> reason) {
+        BackupStatus next = status().in(phase, words, now);
+        return next.equals(status()) ? new BackupStep.Wait() : new BackupStep.Write(next, reason);
+    }
+
+    private static String taking(BackupStatus status) {
+        return "Attempt " + status.attempts() + " takes a snapshot of " + status.node();
+    }
+
+    /// Not a later one of the same name.
+    private Optional<RedisReplicaSet> ownSet() {
+        String uid = status().setUid();
+        return set.filter(found -> uid == null || uid.equals(found.getMetadata().getUid()));
+    }
+
+    private boolean hasLasted(Duration time) {
+        return status().phaseSince()
+                .filter(since -> !since.plus(time).isAfter(now))
+                .isPresent();
+    }
+
+    private BackupStatus status() {
+        return backup.getStatus();
+    }
+}

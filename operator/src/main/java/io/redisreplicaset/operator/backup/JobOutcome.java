@@ -1,0 +1,91 @@
+package io.redisreplicaset.operator.backup;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What became of the Job of an attempt, or of a removal.
+public sealed interface JobOutcome {
+    record Absent() implements JobOutcome {}
+
+    /// @param obstacle what keeps its pod from starting, if anything is known to
+    record UnderWay(Optional<String> obstacle) implements JobOutcome {}
+
+    record Succeeded(String lastWords) implements JobOutcome {}
+
+    record Failed(String why) implements JobOutcome {}
+
+    /// The pod's word counts first: it knows more than the Job, and earlier.
+    ///
+    /// @param pods of that Job
+    static JobOutcome of(@Nullable Job job, List<Pod> pods) {
+        if (job == null) {
+            return new Absent();
+        }
+        List<PodStatus> statuses =
+                pods.stream().map(Pod::getStatus).filter(Objects::nonNull).toList();
+        List<ContainerState> states = statuses.stream()
+                .flatMap(status -> status.getContainerStatuses().stream())
+                .map(ContainerStatus::getState)
+                .filter(Objects::nonNull)
+                .toList();
+        return states.stream()
+                .map(ContainerState::getTerminated)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(JobOutcome::ofEnd)
+                .or(() -> ofEnded(job))
+                .orElseGet(() -> new UnderWay(obstacle(statuses, states)));
+    }
+
+    private static JobOutcome ofEnd(ContainerStateTerminated end) {
+        String words = Objects.toString(end.getMessage(), "").strip();
+        if (end.getExitCode() == 0) {
+            return new Succeeded(words);
+        }
+        return new Failed(
+                words.isEmpty() ? "its process ended with code " + end.getExitCode() + ", " + end.getReason() : words);
+    }
+
+    /// Of a Job whose pod is gone, or never was.
+    private static Optional<JobOutcome> ofEnded(Job job) {
+        List<JobCondition> conditions =
+                job.getStatus() == null ? List.of() : job.getStatus().getConditions();
+        return conditions.stream()
+                .filter(condition -> "True".equals(condition.getStatus()))
+                .flatMap(condition -> switch (condition.getType()) {
+                    case "Complete" -> Stream.<JobOutcome>of(new Succeeded(""));
+                    case "Failed", "FailureTarget" ->
+                        Stream.<JobOutcome>of(new Failed(
+                                "DeadlineExceeded".equals(condition.getReason())
+                                        ? "it took longer than spec.backup.timeoutSeconds"
+                                        : "its pod was deleted or evicted"));
+                    default -> Stream.<JobOutcome>empty();
+                })
+                .findFirst();
+    }
+
+    private static Optional<String> obstacle(List<PodStatus> statuses, List<ContainerState> states) {
+        Stream<String> unscheduled = statuses.stream()
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition ->
+                        "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
+                .map(PodCondition::getMessage);
+        Stream<String> waiting = states.stream()
+                .map(ContainerState::getWaiting)
+                .filter(Objects::nonNull)
+                .map(ContainerStateWaiting::getMessage);
+        return Stream.concat(unscheduled, waiting).filter(Objects::nonNull).findFirst();
+    }
+}

@@ -1,0 +1,21 @@
+package io.redisreplicaset.operator.backup;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What is known of a file that was moved whole. It travels from a Job to the operator as the last words of its pod.
+public record Receipt(long bytes, String sha256) {
+    private static final Pattern LINE = Pattern.compile("([0-9]{1,18}) bytes, SHA-256 ([0-9a-f]{64})");
+
+    public String line() {
+        return bytes + " bytes, SHA-256 " + sha256;
+    }
+
+    static Optional<Receipt> of(String line) {
+        Matcher found = LINE.matcher(line);
+        return found.matches()
+                ? Optional.of(new Receipt(Long.parseLong(found.group(1)), found.group(2)))
+                : Optional.empty();
+    }
+}

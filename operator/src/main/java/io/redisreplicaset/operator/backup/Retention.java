@@ -1,0 +1,42 @@
+package io.redisreplicaset.operator.backup;
+
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Which backups of a set's schedule go. It counts and does not look at ages: a good backup goes only when enough later
+/// ones are good, however long backups have been failing.
+public final class Retention {
+    /// Enough to see what goes wrong.
+    static final int FAILED_KEPT = 3;
+
+    static final Comparator<RedisReplicaSetBackup> NEWEST_FIRST = Comparator.comparing(RedisReplicaSetBackup::created)
+            .thenComparing(backup -> backup.getMetadata().getName())
+            .reversed();
+
+    private Retention() {}
+
+    /// @param backups all that name the set
+    public static List<RedisReplicaSetBackup> surplus(RedisReplicaSet set, List<RedisReplicaSetBackup> backups) {
+        BackupPolicy policy = set.getSpec().backup();
+        if (policy == null) {
+            return List.of();
+        }
+        List<RedisReplicaSetBackup> own = backups.stream()
+                .filter(backup -> Schedule.isOf(set, backup))
+                .sorted(NEWEST_FIRST)
+                .toList();
+        return Stream.concat(
+                        in(BackupPhase.COMPLETED, own).skip(policy.kept()),
+                        in(BackupPhase.FAILED, own).skip(FAILED_KEPT))
+                .toList();
+    }
+
+    private static Stream<RedisReplicaSetBackup> in(BackupPhase phase, List<RedisReplicaSetBackup> backups) {
+        return backups.stream().filter(backup -> backup.getStatus().phase() == phase);
+    }
+}

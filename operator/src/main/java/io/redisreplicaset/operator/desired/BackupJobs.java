@@ -1,0 +1,158 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.redisreplicaset.operator.api.BackupPolicy;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.TlsMode;
+import io.redisreplicaset.operator.api.TlsStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// The Jobs of a backup. Each runs once: another attempt is the operator's decision, and may ask another node. Their
+/// pods pass the `restricted` pod security standard and hold no token.
+public final class BackupJobs {
+    /// On the pods, in the place of the set's own label, by which Services and the budget would select them.
+    public static final String SET_LABEL = RedisReplicaSet.GROUP + "/backup-of";
+
+    /// On a pod: the name of its Job.
+    public static final String JOB_LABEL = RedisReplicaSet.GROUP + "/job";
+
+    /// Time to read a log. It is also the pause before a removal that failed is tried again.
+    private static final int KEPT_SECONDS = 3_600;
+
+    private static final Quantity MEMORY = new Quantity("256Mi");
+
+    private BackupJobs() {}
+
+    /// @param backup whose status names the attempt
+    /// @param image the operator's
+    public static Job saving(RedisReplicaSetBackup backup, RedisReplicaSet set, String image) {
+        BackupStatus status = backup.getStatus();
+        String name = set.getMetadata().getName();
+        String node = Objects.requireNonNull(status.node());
+        ContainerBuilder container = TransferContainer.of("save", store(backup), false, image)
+                .addToArgs(
+                        "--path=" + BackupNames.path(backup, status.attempts()),
+                        "--node=" + address(set, node),
+                        "--master="
+                                + address(
+                                        set,
+                                        Objects.requireNonNullElse(
+                                                set.getStatus().master(), node)),
+                        "--password-file=" + NodeCommand.SET_PASSWORD_DIRECTORY + "/" + NodeContainer.PASSWORD_PATH)
+                .addAllToArgs(paths("--discard=", backup, status.attempts() - 1))
+                .addToVolumeMounts(NodeContainer.mount(
+                        NodeContainer.SET_PASSWORD_VOLUME, NodeCommand.SET_PASSWORD_DIRECTORY, true));
+        List<Volume> volumes = new ArrayList<>(
+                List.of(NodePods.secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set))));
+        if (speaksTls(set)) {
+            container
+                    .addToArgs("--tls=" + TlsSetup.DIRECTORY)
+                    .addToVolumeMounts(NodeContainer.mount(NodeContainer.TLS_VOLUME, TlsSetup.DIRECTORY, true));
+            volumes.add(NodePods.whole(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));
+        }
+        return job(backup, set.getSpec(), container, volumes);
+    }
+
+    /// @param spec of the set, for where pods may run
+    public static Job removing(RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, String image) {
+        ContainerBuilder container = TransferContainer.of("remove", store(backup), false, image)
+                .addAllToArgs(paths("--path=", backup, backup.getStatus().attempts()));
+        return job(backup, spec, container, List.of());
+    }
+
+    private static List<String> paths(String option, RedisReplicaSetBackup backup, int attempts) {
+        return IntStream.rangeClosed(1, attempts)
+                .mapToObj(attempt -> option + BackupNames.path(backup, attempt))
+                .toList();
+    }
+
+    private static String address(RedisReplicaSet set, String node) {
+        return Names.host(set, Names.ordinal(set.getMetadata().getName(), node).orElseThrow()) + ":" + NodePorts.REDIS;
+    }
+
+    /// The status has the mode of the node that is furthest behind: below this one, every node takes plain connections.
+    private static boolean speaksTls(RedisReplicaSet set) {
+        return Optional.ofNullable(set.getStatus().tls())
+                .map(TlsStatus::mode)
+                .filter(mode -> mode.compareTo(TlsMode.PREFERRED) >= 0)
+                .isPresent();
+    }
+
+    private static BackupStore store(RedisReplicaSetBackup backup) {
+        return Objects.requireNonNull(backup.getStatus().store(), "an attempt has a store");
+    }
+
+    private static Job job(
+            RedisReplicaSetBackup backup, RedisReplicaSetSpec spec, ContainerBuilder container, List<Volume> volumes) {
+        String name = BackupNames.job(backup);
+        Map<String, String> labels = Labels.ofSet(backup.getSpec().setName());
+        labels.remove(Labels.SET);
+        labels.put("app.kubernetes.io/component", "backup");
+        labels.put(SET_LABEL, backup.getSpec().setName());
+        labels.put(JOB_LABEL, name);
+        return new JobBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(backup.getMetadata().getNamespace())
+                .withLabels(labels)
+                .addNewOwnerReference()
+                .withApiVersion(backup.getApiVersion())
+                .withKind(backup.getKind())
+                .withName(backup.getMetadata().getName())
+                .withUid(backup.getMetadata().getUid())
+                .withController(true)
+                .endOwnerReference()
+                .endMetadata()
+                .withNewSpec()
+                .withBackoffLimit(0)
+                .withActiveDeadlineSeconds(BackupPolicy.timeout(spec.backup()).toSeconds())
+                .withTtlSecondsAfterFinished(KEPT_SECONDS)
+                .withNewTemplate()
+                .withNewMetadata()
+                .withLabels(labels)
+                .endMetadata()
+                .withSpec(pod(spec, container)
+                        .addToVolumes(TransferContainer.volume(store(backup)))
+                        .addAllToVolumes(volumes)
+                        .build())
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    private static PodSpecBuilder pod(RedisReplicaSetSpec spec, ContainerBuilder container) {
+        PodSpecBuilder pod = new PodSpecBuilder()
+                .withRestartPolicy("Never")
+                .withAutomountServiceAccountToken(false)
+                .withEnableServiceLinks(false)
+                .withSecurityContext(NodePods.security())
+                .withNodeSelector(spec.nodeSelector())
+                .withTolerations(spec.tolerations())
+                .withContainers(container
+                        .withNewResources()
+                        .addToRequests("cpu", new Quantity("100m"))
+                        .addToRequests("memory", MEMORY)
+                        .addToLimits("cpu", new Quantity("1"))
+                        .addToLimits("memory", MEMORY)
+                        .endResources()
+                        .build());
+        if (spec.podTemplate() != null) {
+            spec.podTemplate().imagePullSecrets().forEach(pod::addNewImagePullSecret);
+        }
+        return pod;
+    }
+}

@@ -1,0 +1,47 @@
+package io.redisreplicaset.operator.desired;
+
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.S3Spec;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+
+/// What the files and Jobs of a backup are called. Each name holds a part of the backup's UID, so a copy of the object,
+/// here or in another cluster, can neither overwrite nor remove the files of the original.
+public final class BackupNames {
+    private static final DateTimeFormatter SECOND =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final int UID_CHARS = 8;
+
+    /// The name of a Job becomes the value of a label, which has 63.
+    private static final int JOB_STEM_CHARS = 46;
+
+    private BackupNames() {}
+
+    /// `<prefix>/<namespace>/<set>/<time>-<name>-<uid>-<attempt>.rdb`: a listing shows the newest last.
+    public static String path(RedisReplicaSetBackup backup, int attempt) {
+        String prefix = Optional.ofNullable(backup.getStatus().store())
+                .map(BackupStore::s3)
+                .map(S3Spec::prefix)
+                .map(folder -> folder + "/")
+                .orElse("");
+        return prefix + backup.getMetadata().getNamespace() + "/"
+                + backup.getSpec().setName() + "/" + SECOND.format(backup.created()) + "-"
+                + backup.getMetadata().getName() + "-" + uid(backup) + "-" + attempt + ".rdb";
+    }
+
+    /// The Job that the backup's status calls for: of its last attempt, or of its removal.
+    public static String job(RedisReplicaSetBackup backup) {
+        String name = backup.getMetadata().getName().replace('.', '-');
+        BackupStatus status = backup.getStatus();
+        return name.substring(0, Math.min(name.length(), JOB_STEM_CHARS)) + "-" + uid(backup) + "-"
+                + (status.phase() == BackupPhase.EXPIRING ? "remove" : String.valueOf(status.attempts()));
+    }
+
+    private static String uid(RedisReplicaSetBackup backup) {
+        return backup.getMetadata().getUid().substring(0, UID_CHARS);
+    }
+}

@@ -1,0 +1,88 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `kubectl rrs backup SET`
+@Command(name = "backup", description = "Takes a backup to the store of spec.backup, and waits for it.")
+final class BackupCommand implements Callable<Integer> {
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    /// For an operator's first word. From then on the operator's own deadlines end the wait.
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Of the backup. Default: the set's, and five letters.")
+    private @Nullable String name;
+
+    @Option(names = "--no-wait", description = "Only ask for it.")
+    private boolean onlyAsks;
+
+    @Override
+    public Integer call() throws PluginProblem, InterruptedException {
+        try (NamedSet named = choice.open()) {
+            if (named.read().getSpec().backup() == null) {
+                throw new PluginProblem(named.name() + " has no spec.backup.store that says where backups go");
+            }
+            ObjectMeta metadata = new ObjectMetaBuilder()
+                    .withNamespace(named.namespace())
+                    .withName(name)
+                    .withGenerateName(name == null ? named.name() + "-" : null)
+                    .build();
+            RedisReplicaSetBackup backup = named.client()
+                    .resource(RedisReplicaSetBackup.of(metadata, named.name()))
+                    .create();
+            spec.commandLine()
+                    .getOut()
+                    .println("redisreplicasetbackup/" + backup.getMetadata().getName() + " created");
+            if (!onlyAsks) {
+                await(named.client().resource(backup));
+            }
+            return 0;
+        }
+    }
+
+    private void await(Resource<RedisReplicaSetBackup> backup) throws PluginProblem, InterruptedException {
+        long began = System.nanoTime();
+        String said = "";
+        while (true) {
+            BackupStatus status = Optional.ofNullable(backup.get())
+                    .orElseThrow(() -> new PluginProblem("somebody has deleted the backup"))
+                    .getStatus();
+            BackupPhase phase = status.phase();
+            if (phase == BackupPhase.FAILED) {
+                throw new PluginProblem(status.message());
+            }
+            if (phase == null && System.nanoTime() - began > PATIENCE.toNanos()) {
+                throw new PluginProblem(
+                        "no operator has answered within " + PATIENCE.toSeconds() + " s; the request stands");
+            }
+            if (phase != null && !status.message().equals(said)) {
+                said = status.message();
+                spec.commandLine().getOut().println(phase.word() + ": " + said);
+            }
+            if (phase == BackupPhase.COMPLETED) {
+                return;
+            }
+            Thread.sleep(LOOK);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.backup.BackupMachine;
+import io.redisreplicaset.operator.backup.BackupStep;
+import io.redisreplicaset.operator.backup.JobOutcome;
+import io.redisreplicaset.operator.desired.BackupJobs;
+import io.redisreplicaset.operator.desired.BackupNames;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import io.redisreplicaset.operator.telemetry.SetEvents;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/// One step of one backup. The backup, its set and its Job are read live, and only while it is under way: at rest there
+/// is nothing to watch but the backups themselves.
+@ControllerConfiguration(
+        name = "redisreplicasetbackup",
+        // Retention speaks through the status.
+        generationAwareEventProcessing = false)
+public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup> {
+    private static final Duration SOON = Duration.ofSeconds(1);
+
+    /// For what has been under way for longer than that.
+    private static final Duration LATER = Duration.ofSeconds(15);
+
+    private final KubernetesClient client;
+    private final SetEvents events;
+    private final OperatorMetrics metrics;
+    private final InstantSource wallClock;
+    private final String image;
+
+    /// @param image the operator's own, which the Jobs run
+    public BackupReconciler(
+            KubernetesClient client, SetEvents events, OperatorMetrics metrics, InstantSource wallClock, String image) {
+        this.client = client;
+        this.events = events;
+        this.metrics = metrics;
+        this.wallClock = wallClock;
+        this.image = image;
+    }
+
+    @Override
+    public UpdateControl<RedisReplicaSetBackup> reconcile(
+            RedisReplicaSetBackup cached, Context<RedisReplicaSetBackup> context) {
+        BackupPhase phase = cached.getStatus().phase();
+        if (phase == BackupPhase.COMPLETED || phase == BackupPhase.FAILED) {
+            return UpdateControl.noUpdate();
+        }
+        RedisReplicaSetBackup backup = client.resource(cached).get();
+        if (backup == null || backup.isMarkedForDeletion() || !step(backup)) {
+            return UpdateControl.noUpdate();
+        }
+        Instant now = wallClock.instant();
+        boolean isYoung =
+                backup.getStatus().phaseSince().orElse(now).plus(LATER).isAfter(now);
+        return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(isYoung ? SOON : LATER);
+    }
+
+    /// @return whether there is more to come
+    private boolean step(RedisReplicaSetBackup backup) {
+        Optional<RedisReplicaSet> set = Optional.ofNullable(client.resources(RedisReplicaSet.class)
+                .inNamespace(backup.getMetadata().getNamespace())
+                .withName(backup.getSpec().setName())
+                .get());
+        BackupStep step = new BackupMachine(backup, set, wallClock.instant()).next(outcome(backup));
+        switch (step) {
+            case BackupStep.Rest(), BackupStep.Wait() -> {}
+            case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
+                if (replaceStatus(client, backup, status)) {
+                    metrics.wrote("backup");
+                    reason.ifPresent(why -> events.tell(SetReference.of(backup), why, status.message()));
+                }
+            }
+            case BackupStep.StartSaving(RedisReplicaSet own) -> create(BackupJobs.saving(backup, own, image));
+            case BackupStep.StartRemoving() ->
+                create(BackupJobs.removing(
+                        backup, set.map(RedisReplicaSet::getSpec).orElseGet(RedisReplicaSetSpec::defaults), image));
+            case BackupStep.Forget() -> {
+                client.resource(backup).delete();
+                metrics.wrote("backup");
+                String words = backup.getMetadata().getName() + " is removed";
+                events.tell(
+                        set.map(SetReference::of).orElseGet(() -> SetReference.of(backup)),
+                        Reason.BACKUP_REMOVED,
+                        words);
+            }
+        }
+        return !(step instanceof BackupStep.Rest);
+    }
+
+    private JobOutcome outcome(RedisReplicaSetBackup backup) {
+        String namespace = backup.getMetadata().getNamespace();
+        String name = BackupNames.job(backup);
+        // The Job first: once that says it has ended, its pod does too.
+        Job job =
+                client.batch().v1().jobs().inNamespace(namespace).withName(name).get();
+        List<Pod> pods = job == null
+                ? List.of()
+                : client.pods()
+                        .inNamespace(namespace)
+                        .withLabel(BackupJobs.JOB_LABEL, name)
+                        .list()
+                        .getItems();
+        return JobOutcome.of(job, pods);
+    }
+
+    private void create(Job job) {
+        if (unlessAnotherWasFaster(() -> client.resource(job).create())) {
+            metrics.wrote("job");
+        }
+    }
+
+    /// @return false where the backup was changed since it was read
+    static boolean replaceStatus(KubernetesClient client, RedisReplicaSetBackup read, BackupStatus status) {
+        RedisReplicaSetBackup next = new RedisReplicaSetBackup();
+        next.setMetadata(read.getMetadata());
+        next.setSpec(read.getSpec());
+        next.setStatus(status);
+        return unlessAnotherWasFaster(() -> client.resource(next).updateStatus());
+    }
+
+    /// @return whether it was written
+    static boolean unlessAnotherWasFaster(Runnable write) {
+        try {
+            write.run();
+            return true;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<RedisReplicaSetBackup> updateErrorStatus(
+            RedisReplicaSetBackup backup, Context<RedisReplicaSetBackup> context, Exception failure) {
+        events.tell(SetReference.of(backup), Reason.RECONCILE_FAILED, PlainReason.of(failure));
+        return ErrorStatusUpdateControl.defaultErrorProcessing();
+    }
+}

@@ -1,0 +1,79 @@
+package io.redisreplicaset.operator.transfer;
+
+import io.redisreplicaset.operator.backup.Receipt;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/// Snapshots in a store, each with its SHA-256 in a second file that `sha256sum --check` reads. That file is written
+/// last and removed first: a backup that has one is whole.
+record Archive(Store store) {
+    private static final String CHECKSUM_SUFFIX = ".sha256";
+    private static final int CHECKSUM_CHARS = 64;
+
+    /// Asked before a node is troubled for a snapshot, so wrong keys show here.
+    void requireFree(String path) throws IOException {
+        if (checksum(path).isPresent()) {
+            throw new IOException(path + " is there already, and no backup is overwritten");
+        }
+    }
+
+    Receipt save(String path, InputStream snapshot, long bytes) throws IOException {
+        MessageDigest digest = digest("SHA-256");
+        store.write(path, new DigestInputStream(snapshot, digest), bytes);
+        String sha256 = HexFormat.of().formatHex(digest.digest());
+        byte[] line =
+                (sha256 + "  " + path.substring(path.lastIndexOf('/') + 1) + "\n").getBytes(StandardCharsets.UTF_8);
+        store.write(path + CHECKSUM_SUFFIX, new ByteArrayInputStream(line), line.length);
+        return new Receipt(bytes, sha256);
+    }
+
+    /// Copies a backup to a file, which is of no use where this fails.
+    ///
+    /// @param sha256 what it must have; empty for what the store says
+    Receipt fetch(String path, Optional<String> sha256, Path to) throws IOException {
+        String wanted = (sha256.isPresent() ? sha256 : checksum(path))
+                .orElseThrow(() -> new IOException("the store has no " + path + CHECKSUM_SUFFIX
+                        + ": the path is wrong, or the backup was never completed"));
+        MessageDigest digest = digest("SHA-256");
+        try (InputStream in = store.read(path).orElseThrow(() -> new IOException("the store has no " + path))) {
+            long bytes = FolderStore.writeDurably(to, new DigestInputStream(in, digest), Long.MAX_VALUE);
+            String got = HexFormat.of().formatHex(digest.digest());
+            if (!got.equals(wanted)) {
+                throw new IOException(
+                        path + " is damaged: wanted SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
+            }
+            return new Receipt(bytes, got);
+        }
+    }
+
+    void remove(String path) throws IOException {
+        store.remove(path + CHECKSUM_SUFFIX);
+        store.remove(path);
+    }
+
+    private Optional<String> checksum(String path) throws IOException {
+        Optional<InputStream> file = store.read(path + CHECKSUM_SUFFIX);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        try (InputStream in = file.get()) {
+            return Optional.of(new String(in.readNBytes(CHECKSUM_CHARS), StandardCharsets.US_ASCII));
+        }
+    }
+
+    static MessageDigest digest(String algorithm) {
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has " + algorithm, e);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.redisreplicaset.operator.transfer;
+
+import io.redisreplicaset.operator.backup.Receipt;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.Position;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/// The node that a backup is taken from.
+///
+/// The operator chose it by a status that may be seconds old. So both it and the master are asked again here: the
+/// snapshot begins only when the node holds all that the master held when it was asked.
+record SnapshotSource(Address node, Address master, Optional<SSLContext> tls, String password) {
+    private static final Duration REPLY = Duration.ofSeconds(10);
+    private static final Duration CATCH_UP = Duration.ofSeconds(30);
+    private static final Duration LOOK = Duration.ofMillis(20);
+
+    /// A node sends an empty line each second while it writes the snapshot.
+    private static final Duration SILENCE = Duration.ofSeconds(60);
+
+    /// @throws IOException also where the node is replaced, or loses its link, before the last byte
+    Receipt saveTo(Archive archive, String path) throws IOException, InterruptedException {
+        Position wanted;
+        try (NodeConnection connection = open(master)) {
+            wanted = positionOfMaster(connection);
+        }
+        try (NodeConnection connection = open(node)) {
+            awaitPosition(connection, wanted);
+            if (connection.call(REPLY, List.of("REPLCONF", "rdb-only", "1")) instanceof RespReply.Failure(String why)) {
+                throw new ProtocolException(node.host() + " sends no snapshot: " + why);
+            }
+            connection.send(List.of("SYNC"));
+            NodeConnection.Payload snapshot = connection.payload(SILENCE);
+            return archive.save(path, snapshot.content(), snapshot.bytes());
+        } catch (EOFException | SocketException cut) {
+            throw new IOException(node.host() + " went away: " + cut.getMessage(), cut);
+        }
+    }
+
+    private NodeConnection open(Address address) throws IOException {
+        try {
+            return NodeConnection.open(address.host(), address.port(), tls, List.of(password), REPLY);
+        } catch (IOException failed) {
+            throw new IOException(address.host() + ": " + PlainReason.of(failed), failed);
+        }
+    }
+
+    private Position positionOfMaster(NodeConnection connection) throws IOException {
+        Seen seen = ask(connection);
+        if (!seen.role().equals("master")) {
+            throw new IOException(master.host() + " is not the master any more");
+        }
+        return seen.position();
+    }
+
+    private void awaitPosition(NodeConnection connection, Position wanted) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + CATCH_UP.toNanos();
+        for (Seen seen = ask(connection); seen.position().compareTo(wanted) < 0; seen = ask(connection)) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException(node.host() + " is not in sync: wanted " + wanted + ", got " + seen.position()
+                        + " after " + CATCH_UP.toSeconds() + " s");
+            }
+            Thread.sleep(LOOK);
+        }
+    }
+
+    private record Seen(String role, Position position) {}
+
+    private static Seen ask(NodeConnection connection) throws IOException {
+        RespReply reply = connection.call(REPLY, List.of("REPLICASET", "STATUS"));
+        if (reply instanceof RespReply.Failure(String why)) {
+            throw new ProtocolException("a node tells no status: " + why);
+        }
+        try {
+            StatusMap status = StatusMap.of(reply);
+            return new Seen(status.text("role"), new Position(status.whole("historyEpoch"), status.whole("offset")));
+        } catch (StatusMap.MissingField odd) {
+            throw new IOException(odd.getMessage(), odd);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.redisreplicaset.operator.transfer;
+
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.tls.Credentials;
+import io.redisreplicaset.operator.tls.UnfitException;
+import io.redisreplicaset.operator.topology.Address;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/// `rrs transfer`. The last line that each command prints is its result, or why it failed.
+@Command(
+        name = "transfer",
+        description = "Moves backups. The operator runs it in Jobs, and before the first node of a restored set.",
+        mixinStandardHelpOptions = true,
+        scope = ScopeType.INHERIT,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {TransferCommand.Save.class, TransferCommand.Restore.class, TransferCommand.Remove.class})
+public final class TransferCommand {
+    private TransferCommand() {}
+
+    /// What the three have in common.
+    abstract static class Transfer implements Callable<Integer> {
+        private static final int FAILED = 1;
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        @Mixin
+        StoreOptions store = new StoreOptions();
+
+        @Option(names = "--report", paramLabel = "FILE", description = "Gets the last line too.")
+        private @Nullable Path report;
+
+        abstract String run() throws IOException, InterruptedException, UnfitException;
+
+        @Override
+        public final Integer call() throws IOException, InterruptedException {
+            try {
+                tell(run());
+                return 0;
+            } catch (IOException | UnfitException failed) {
+                tell(PlainReason.of(failed));
+                return FAILED;
+            }
+        }
+
+        private void tell(String line) throws IOException {
+            spec.commandLine().getOut().println(line);
+            if (report != null) {
+                Files.writeString(report, line);
+            }
+        }
+    }
+
+    @Command(name = "save", description = "Streams a snapshot of a node into a store.")
+    static final class Save extends Transfer {
+        @Option(names = "--path", required = true, paramLabel = "PATH", description = "In the store.")
+        private String path = "";
+
+        @Option(names = "--node", required = true, paramLabel = "HOST:PORT", description = "Gives the snapshot.")
+        private String node = "";
+
+        @Option(names = "--master", required = true, paramLabel = "HOST:PORT", description = "Says what it must hold.")
+        private String master = "";
+
+        @Option(names = "--password-file", required = true, paramLabel = "FILE", description = "That of the nodes.")
+        private Path passwordFile = Path.of("");
+
+        @Option(names = "--tls", paramLabel = "FOLDER", description = "Has tls.crt, tls.key and ca.crt of the nodes.")
+        private @Nullable Path tls;
+
+        @Option(names = "--discard", paramLabel = "PATH", description = "Of an earlier attempt; is removed first.")
+        private List<String> discarded = new ArrayList<>();
+
+        @Override
+        String run() throws IOException, InterruptedException, UnfitException {
+            String password = Files.readString(passwordFile).replaceFirst("\r?\n\\z", "");
+            SnapshotSource source = new SnapshotSource(address(node), address(master), context(), password);
+            Archive archive = store.open();
+            archive.requireFree(path);
+            for (String earlier : discarded) {
+                try {
+                    archive.remove(earlier);
+                } catch (IOException refused) {
+                    // Keys that may write and not delete are wise, and no reason to go without a backup.
+                    spec.commandLine().getOut().println("An earlier attempt stays: " + PlainReason.of(refused));
+                }
+            }
+            return source.saveTo(archive, path).line();
+        }
+
+        private static Address address(String text) throws IOException {
+            if (!text.matches(".+:[0-9]{1,5}")) {
+                throw new IOException("an address: wanted HOST:PORT, got " + text);
+            }
+            int colon = text.lastIndexOf(':');
+            return new Address(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+        }
+
+        private Optional<SSLContext> context() throws IOException, UnfitException {
+            Path folder = tls;
+            if (folder == null) {
+                return Optional.empty();
+            }
+            Map<String, String> files = new HashMap<>();
+            for (String name : List.of(TlsSecret.CERTIFICATE, TlsSecret.KEY, TlsSecret.AUTHORITIES)) {
+                files.put(name, Files.readString(folder.resolve(name)));
+            }
+            return Optional.of(Credentials.read(folder.toString(), files).context());
+        }
+    }
+
+    @Command(name = "restore", description = "Puts a backup into the folder of a node that has never run.")
+    static final class Restore extends Transfer {
+        @Option(names = "--path", required = true, paramLabel = "PATH", description = "In the store.")
+        private String path = "";
+
+        @Option(names = "--sha256", paramLabel = "HEX", description = "Default: that in PATH.sha256.")
+        private @Nullable String sha256;
+
+        @Option(names = "--into", required = true, paramLabel = "FOLDER", description = "The node's dir.")
+        private Path into = Path.of("");
+
+        @Override
+        String run() throws IOException {
+            // Asked before the store is opened: its Secret may be gone by now.
+            return Seeding.isDone(into)
+                    ? "The backup was restored before"
+                    : Seeding.seed(store.open(), path, Optional.ofNullable(sha256), into);
+        }
+    }
+
+    @Command(name = "remove", description = "Removes backups from a store.")
+    static final class Remove extends Transfer {
+        @Option(names = "--path", required = true, paramLabel = "PATH", description = "In the store.")
+        private List<String> paths = new ArrayList<>();
+
+        @Override
+        String run() throws IOException {
+            Archive archive = store.open();
+            for (String path : paths) {
+                archive.remove(path);
+            }
+            return "Removed " + String.join(", ", paths);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.redisreplicaset.operator;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Assumptions;
+
+/// A real S3 server on loopback, with one bucket. `config/test/run` installs it.
+@NullMarked
+public record Minio(Process process, String endpoint, Path folder) implements AutoCloseable {
+    public static final String BUCKET = "backups";
+    public static final Map<String, String> KEYS =
+            Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "the-secret-key");
+
+    /// Skips the test where there is none.
+    ///
+    /// @param folder holds `certs/public.crt` and `certs/private.key` for one that speaks TLS
+    public static Minio start(Path folder) throws IOException {
+        Assumptions.assumeTrue(
+                Pattern.compile(":")
+                        .splitAsStream(System.getenv("PATH"))
+                        .anyMatch(each -> Files.isExecutable(Path.of(each, "minio"))),
+                "backups to S3: no minio on the PATH; with micromamba, make test installs conda-forge's minio-server");
+        // A folder there is a bucket.
+        Files.createDirectories(folder.resolve("data").resolve(BUCKET));
+        int port = FreePorts.inARow(1);
+        ProcessBuilder command = new ProcessBuilder(
+                        "minio", "server", "--address=127.0.0.1:" + port, "--certs-dir=certs", "data")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
+        command.environment()
+                .putAll(Map.of(
+                        "MINIO_ROOT_USER",
+                        "tester",
+                        "MINIO_ROOT_PASSWORD",
+                        "the-secret-key",
+                        "MINIO_BROWSER",
+                        "off",
+                        "MINIO_UPDATE",
+                        "off",
+                        "HOME",
+                        folder.toString()));
+        String scheme = Files.exists(folder.resolve("certs/public.crt")) ? "https" : "http";
+        Minio server = new Minio(command.start(), scheme + "://127.0.0.1:" + port, folder);
+        try {
+            await("minio")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> Files.readString(folder.resolve("log")).contains("API: "));
+        } catch (RuntimeException never) {
+            server.close();
+            throw never;
+        }
+        return server;
+    }
+
+    /// The paths of all objects.
+    public List<String> objects() throws IOException {
+        Path bucket = folder.resolve("data").resolve(BUCKET);
+        try (Stream<Path> files = Files.walk(bucket)) {
+            return files.filter(file -> file.endsWith("xl.meta"))
+                    .map(file -> bucket.relativize(file.getParent()).toString())
+                    .toList();
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

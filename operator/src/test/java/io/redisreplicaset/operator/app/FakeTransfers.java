@@ -1,0 +1,119 @@
+package io.redisreplicaset.operator.app;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.desired.Labels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// What kubelet and Job controller do with a container of the operator's image. The real command runs, in this process,
+/// with its Secrets as folders and with addresses in the place of names.
+@NullMarked
+record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
+    /// Runs the init container of a pod, if it has one. One that has failed is not run again.
+    ///
+    /// @return whether the node may start
+    boolean initialize(Pod pod, Path disk) throws IOException {
+        if (pod.getSpec().getInitContainers().isEmpty()) {
+            return true;
+        }
+        List<ContainerStatus> before = pod.getStatus().getInitContainerStatuses();
+        ContainerStatus end = before.isEmpty()
+                ? run(pod.getSpec(), pod.getSpec().getInitContainers().getFirst(), disk)
+                : before.getFirst();
+        client.resource(pod)
+                .editStatus(now -> now.edit()
+                        .editStatus()
+                        .withInitContainerStatuses(end)
+                        .endStatus()
+                        .build());
+        return end.getReady();
+    }
+
+    /// Runs each Job that has no pod yet, to its end.
+    void runJobs() throws IOException {
+        for (Job job : client.batch().v1().jobs().inNamespace(namespace).list().getItems()) {
+            var template = job.getSpec().getTemplate();
+            var pod = client.resource(new PodBuilder()
+                    .withMetadata(template.getMetadata()
+                            .edit()
+                            .withName(job.getMetadata().getName())
+                            .withNamespace(namespace)
+                            .build())
+                    .withSpec(template.getSpec())
+                    .build());
+            if (pod.get() == null) {
+                pod.create();
+                ContainerStatus end = run(
+                        template.getSpec(), template.getSpec().getContainers().getFirst(), folder);
+                pod.editStatus(now -> now.edit()
+                        .editStatus()
+                        .withContainerStatuses(end)
+                        .endStatus()
+                        .build());
+            }
+        }
+    }
+
+    private ContainerStatus run(PodSpec pod, Container container, Path disk) throws IOException {
+        Path root = Files.createTempDirectory(folder, "transfer");
+        List<String> words = new ArrayList<>(container.getArgs());
+        for (VolumeMount mount : container.getVolumeMounts()) {
+            Volume volume = pod.getVolumes().stream()
+                    .filter(each -> each.getName().equals(mount.getName()))
+                    .findFirst()
+                    .orElseThrow();
+            Path place = Files.createDirectories(volume.getSecret() == null ? disk : root.resolve(volume.getName()));
+            if (volume.getSecret() != null) {
+                Secret secret = client.secrets()
+                        .inNamespace(namespace)
+                        .withName(volume.getSecret().getSecretName())
+                        .require();
+                for (var entry : secret.getData().entrySet()) {
+                    Files.write(
+                            place.resolve(entry.getKey()), Base64.getDecoder().decode(entry.getValue()));
+                }
+            }
+            words.replaceAll(word -> word.replace("=" + mount.getMountPath(), "=" + place));
+        }
+        for (Pod node : client.pods()
+                .inNamespace(namespace)
+                .withLabel(Labels.SET)
+                .list()
+                .getItems()) {
+            String host = node.getMetadata().getName() + "." + node.getSpec().getSubdomain() + "." + namespace + ".svc";
+            words.replaceAll(
+                    word -> word.replace(host, String.valueOf(node.getStatus().getPodIP())));
+        }
+        Path report = root.resolve("report");
+        words.replaceAll(word -> word.replace(container.getTerminationMessagePath(), report.toString()));
+        int code = RrsMain.line().execute(words.toArray(String[]::new));
+        return new ContainerStatusBuilder()
+                .withName(container.getName())
+                .withImage(container.getImage())
+                .withImageID(container.getImage())
+                .withReady(code == 0)
+                .withRestartCount(0)
+                .withNewState()
+                .withNewTerminated()
+                .withExitCode(code)
+                .withMessage(Files.readString(report))
+                .endTerminated()
+                .endState()
+                .build();
+    }
+}

@@ -1,0 +1,145 @@
+package io.redisreplicaset.operator.backup;
+
+import static io.redisreplicaset.operator.backup.BackupSketch.POLICY;
+import static io.redisreplicaset.operator.backup.BackupSketch.day;
+import static io.redisreplicaset.operator.backup.BackupSketch.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.desired.BackupJobs;
+import io.redisreplicaset.operator.desired.IngressPolicy;
+import io.redisreplicaset.operator.desired.Labels;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class BackupMachineTest {
+    private static final JobOutcome NO_JOB = new JobOutcome.Absent();
+    private static final JobOutcome CUT = new JobOutcome.Failed("cut");
+
+    private final RedisReplicaSetBackup backup = BackupSketch.backup(1, BackupPhase.RUNNING);
+    private Optional<RedisReplicaSet> set = Optional.of(set(POLICY, 2));
+    private Instant now = day(1);
+
+    private BackupStep step(JobOutcome job) {
+        BackupStep step = new BackupMachine(backup, set, now).next(job);
+        if (step instanceof BackupStep.Write write) {
+            backup.setStatus(write.status());
+        }
+        return step;
+    }
+
+    private BackupStatus after(JobOutcome job) {
+        step(job);
+        return backup.getStatus();
+    }
+
+    @Test
+    void the_master_is_asked_only_where_no_replica_is_in_sync() {
+        backup.setStatus(BackupStatus.NEW);
+        set = Optional.of(set(POLICY, 1));
+        assertThat(after(NO_JOB).node()).isEqualTo("cache-1");
+
+        backup.setStatus(BackupStatus.NEW);
+        set = Optional.of(set(POLICY, 0));
+        assertThat(after(NO_JOB).node()).isEqualTo("cache-0");
+    }
+
+    @Test
+    void an_attempt_is_written_before_its_job_is_made_and_completes_by_the_receipt() {
+        backup.setStatus(BackupStatus.NEW);
+        assertThat(step(NO_JOB)).isInstanceOf(BackupStep.Write.class);
+        assertThat(step(NO_JOB)).isInstanceOf(BackupStep.StartSaving.class);
+        assertThat(step(new JobOutcome.UnderWay(Optional.empty()))).isInstanceOf(BackupStep.Wait.class);
+
+        BackupStatus done = after(new JobOutcome.Succeeded(new Receipt(7, "b".repeat(64)).line()));
+
+        assertThat(done.phase()).isEqualTo(BackupPhase.COMPLETED);
+        assertThat(done.path()).isEqualTo("shop/cache/20260502T030000Z-day-1-0123abcd-1.rdb");
+        assertThat(done.bytes()).isEqualTo(7);
+        assertThat(step(NO_JOB)).isInstanceOf(BackupStep.Rest.class);
+    }
+
+    @Test
+    void a_failed_attempt_is_followed_after_a_pause_by_one_at_another_node_and_the_third_is_the_last() {
+        assertThat(after(CUT).phase()).isEqualTo(BackupPhase.PENDING);
+        assertThat(step(CUT)).isInstanceOf(BackupStep.Wait.class);
+        now = now.plus(BackupMachine.BETWEEN_ATTEMPTS);
+        assertThat(after(CUT).node()).isEqualTo("cache-1");
+        step(CUT);
+        now = now.plus(BackupMachine.BETWEEN_ATTEMPTS);
+        step(CUT);
+
+        assertThat(after(CUT).phase()).isEqualTo(BackupPhase.FAILED);
+        assertThat(backup.getStatus().message()).isEqualTo("Attempt 3 of 3 failed: cut");
+    }
+
+    @Test
+    void a_job_whose_pod_is_gone_proves_no_backup() {
+        Job job = new JobBuilder()
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Complete")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+
+        assertThat(after(JobOutcome.of(job, List.of())).phase()).isEqualTo(BackupPhase.PENDING);
+    }
+
+    @Test
+    void a_later_set_of_the_same_name_is_not_backed_up_in_the_place_of_the_first() {
+        set.orElseThrow().getMetadata().setUid("another");
+        step(NO_JOB);
+        now = now.plus(BackupMachine.BETWEEN_ATTEMPTS);
+
+        assertThat(after(NO_JOB).message()).isEqualTo("Its set is gone");
+    }
+
+    @Test
+    void a_missing_set_is_waited_for_and_not_for_ever() {
+        backup.setStatus(BackupStatus.NEW);
+        set = Optional.empty();
+        assertThat(after(NO_JOB).phase()).isEqualTo(BackupPhase.PENDING);
+
+        now = now.plus(BackupMachine.PATIENCE);
+
+        assertThat(after(NO_JOB).phase()).isEqualTo(BackupPhase.FAILED);
+    }
+
+    @Test
+    void a_good_backup_is_forgotten_only_when_its_files_are_gone() {
+        backup.setStatus(
+                BackupSketch.backup(1, BackupPhase.COMPLETED).getStatus().in(BackupPhase.EXPIRING, "old", now));
+
+        assertThat(step(NO_JOB)).isInstanceOf(BackupStep.StartRemoving.class);
+        assertThat(after(CUT).message()).isEqualTo("Its files could not be removed: cut");
+        assertThat(step(new JobOutcome.Succeeded(""))).isInstanceOf(BackupStep.Forget.class);
+    }
+
+    @Test
+    void the_pod_of_a_job_passes_the_sets_network_policy_and_is_in_none_of_its_services() {
+        Map<String, String> labels = BackupJobs.saving(backup, set.orElseThrow(), "operator:1")
+                .getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getLabels();
+
+        assertThat(labels).doesNotContainKey(Labels.SET);
+        assertThat(IngressPolicy.policy(set.orElseThrow(), Optional.empty())
+                        .getSpec()
+                        .getIngress()
+                        .getFirst()
+                        .getFrom())
+                .map(peer -> peer.getPodSelector().getMatchLabels())
+                .anyMatch(wanted -> !wanted.isEmpty() && labels.entrySet().containsAll(wanted.entrySet()));
+    }
+}

@@ -1,0 +1,116 @@
+package io.redisreplicaset.operator.backup;
+
+import static io.redisreplicaset.operator.api.BackupPhase.COMPLETED;
+import static io.redisreplicaset.operator.api.BackupPhase.FAILED;
+import static io.redisreplicaset.operator.api.BackupPhase.RUNNING;
+import static io.redisreplicaset.operator.backup.BackupSketch.backup;
+import static io.redisreplicaset.operator.backup.BackupSketch.day;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Schedule, retention, and what is told of them.
+final class BackupPolicyTest {
+    private final RedisReplicaSet set = BackupSketch.set(BackupSketch.POLICY, 2);
+    private final Schedule nightly = Schedule.of("0 3 * * *").orElseThrow();
+
+    private Optional<String> due(Instant now, RedisReplicaSetBackup... backups) {
+        return nightly.due(set, List.of(backups), now)
+                .map(backup -> backup.getMetadata().getName());
+    }
+
+    private List<String> surplus(RedisReplicaSetBackup... backups) {
+        return Retention.surplus(set, List.of(backups)).stream()
+                .map(backup -> backup.getMetadata().getName())
+                .toList();
+    }
+
+    private BackupHealth health(Optional<Schedule> schedule, Instant now, RedisReplicaSetBackup... backups) {
+        return BackupHealth.of(set, Objects.requireNonNull(set.getSpec().backup()), schedule, List.of(backups), now);
+    }
+
+    @Test
+    void the_first_backup_is_due_at_once_and_of_missed_ones_only_the_last() {
+        assertThat(due(BackupSketch.CREATED)).contains("cache-202605011200");
+        assertThat(due(day(1).minusMillis(1))).contains("cache-202605011200");
+        assertThat(due(day(1))).contains("cache-202605020300");
+        assertThat(due(day(9).plusSeconds(500))).contains("cache-202605100300");
+    }
+
+    @Test
+    void none_is_due_twice_or_while_another_runs() {
+        RedisReplicaSetBackup made = backup(1, FAILED);
+        made.getMetadata().setName("cache-202605020300");
+
+        assertThat(due(day(1), made)).isEmpty();
+        assertThat(due(day(1), backup(1, COMPLETED))).isEmpty();
+        assertThat(due(day(2), backup(1, RUNNING))).isEmpty();
+    }
+
+    @Test
+    void an_hour_or_a_day_that_never_comes_is_no_schedule_and_overdue_at_once() {
+        assertThat(Schedule.of("0 25 * * *")).isEmpty();
+        assertThat(Schedule.of("0 0 30 2 *")).isEmpty();
+
+        BackupHealth health = health(Optional.empty(), day(2), backup(1, COMPLETED));
+
+        assertThat(health.condition().reason()).isEqualTo("InvalidSchedule");
+        assertThat(health.overdueAt()).contains(day(1));
+    }
+
+    @Test
+    void the_oldest_good_backups_go() {
+        assertThat(surplus(backup(2, COMPLETED), backup(1, COMPLETED), backup(3, COMPLETED)))
+                .containsExactly("day-1");
+    }
+
+    @Test
+    void no_number_of_failures_pushes_out_a_good_backup() {
+        assertThat(surplus(
+                        backup(1, COMPLETED),
+                        backup(2, FAILED),
+                        backup(3, FAILED),
+                        backup(4, FAILED),
+                        backup(5, FAILED),
+                        backup(6, RUNNING)))
+                .containsExactly("day-2");
+    }
+
+    @Test
+    void backups_made_on_request_or_by_an_earlier_set_of_the_name_stay() {
+        RedisReplicaSetBackup requested = backup(1, COMPLETED);
+        requested.getMetadata().setLabels(Map.of());
+        RedisReplicaSetBackup earlier = backup(2, COMPLETED);
+        earlier.getMetadata().setLabels(Map.of(Schedule.LABEL, "another"));
+
+        assertThat(surplus(requested, earlier, backup(3, COMPLETED), backup(4, COMPLETED)))
+                .isEmpty();
+    }
+
+    @Test
+    void a_set_is_backed_up_until_the_next_backup_fails_or_is_late() {
+        Optional<Schedule> schedule = Optional.of(nightly);
+        Instant late = day(2).plus(Duration.ofHours(1));
+
+        assertThat(health(schedule, day(1)).condition().reason()).isEqualTo("NoBackupYet");
+        assertThat(health(schedule, late, backup(1, COMPLETED)).condition().status())
+                .isEqualTo(ConditionStatus.TRUE);
+        assertThat(health(schedule, late.plusSeconds(1), backup(1, COMPLETED))
+                        .condition()
+                        .reason())
+                .isEqualTo("BackupOverdue");
+        assertThat(health(schedule, day(2), backup(1, COMPLETED), backup(2, FAILED))
+                        .condition()
+                        .message())
+                .isEqualTo("The last good backup is day-1, of 2026-05-02T03:00:00Z. day-2: so it is");
+    }
+}

@@ -1,0 +1,47 @@
+package io.redisreplicaset.operator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.desired.RestoreContainer;
+import io.redisreplicaset.operator.desired.SetIdentity;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class RestorePlanTest {
+    private final RedisReplicaSet set = BackupSketch.set("{bootstrap: {fromBackup: {name: day-1}}}", 0);
+    private final RedisReplicaSetBackup good = BackupSketch.backup(1, BackupPhase.COMPLETED);
+
+    private RestorePlan plan(Optional<RedisReplicaSetBackup> backup) {
+        return RestorePlan.of(set, set.getStatus(), _ -> backup);
+    }
+
+    @Test
+    void a_completed_backup_is_restored_by_its_checksum_and_any_other_is_waited_for() {
+        assertThat(plan(Optional.of(good)))
+                .isEqualTo(new RestorePlan.From(
+                        new RestoreContainer.Source(BackupSketch.STORE, "a.rdb", Optional.of("a".repeat(64)))));
+        assertThat(plan(Optional.of(BackupSketch.backup(1, BackupPhase.FAILED))))
+                .isInstanceOf(RestorePlan.Waiting.class);
+        assertThat(plan(Optional.empty())).isInstanceOf(RestorePlan.Waiting.class);
+        assertThat(RestorePlan.needs(set, good)).isTrue();
+    }
+
+    @Test
+    void a_set_that_has_begun_needs_its_backup_no_more() {
+        set.setStatus(set.getStatus().toBuilder().rootEpoch(1).build());
+
+        assertThat(plan(Optional.empty())).isEqualTo(new RestorePlan.Nothing());
+        assertThat(RestorePlan.needs(set, good)).isFalse();
+    }
+
+    @Test
+    void a_set_that_inherits_volumes_is_not_restored() {
+        set.getMetadata().setAnnotations(Map.of(SetIdentity.ANNOTATION, "earlier"));
+
+        assertThat(plan(Optional.of(good))).isEqualTo(new RestorePlan.Nothing());
+    }
+}

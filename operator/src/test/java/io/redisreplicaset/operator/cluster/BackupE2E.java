@@ -1,0 +1,38 @@
+package io.redisreplicaset.operator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// The samples of `config/samples/backup` under a real kubelet and Job controller, with TLS and passwords.
+final class BackupE2E {
+    @RegisterExtension
+    static final KubernetesCluster CLUSTER = new KubernetesCluster();
+
+    private static void apply(String sample) throws IOException, InterruptedException {
+        CLUSTER.kubectl("apply", "--filename", "config/samples/backup/" + sample + ".yaml");
+    }
+
+    @Test
+    void a_set_is_backed_up_to_a_volume_and_another_begins_with_its_data() throws IOException, InterruptedException {
+        apply("to-a-volume");
+        // It waits for its backup.
+        apply("restored");
+        UserSet original = CLUSTER.set("ledger").awaitRunning(2);
+        CLUSTER.plugin("cli", "ledger", "SET", "balance", "42");
+
+        String printed = CLUSTER.plugin("backup", "ledger", "--name", "before-the-upgrade");
+
+        assertThat(printed).contains("Completed: claim backups: ").doesNotContain("snapshot of " + original.master());
+        UserSet copy = CLUSTER.set("ledger-again").awaitRunning(2);
+        assertThat(CLUSTER.plugin("cli", "ledger-again", "GET", "balance").strip())
+                .isEqualTo("42");
+        copy.awaitReasons("RestoreCompleted");
+        CLUSTER.kubectl("wait", "--for=condition=Completed", "--timeout=120s", "rrsbackup", "--all");
+        CLUSTER.kubectl("wait", "--for=condition=BackedUp", "--timeout=120s", "rrs/ledger");
+        assertThat(CLUSTER.operator().metric("rrs_operator_set_backup_last_success_timestamp_seconds"))
+                .isPositive();
+    }
+}

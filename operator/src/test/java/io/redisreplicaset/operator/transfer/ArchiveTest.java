@@ -1,0 +1,100 @@
+package io.redisreplicaset.operator.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.redisreplicaset.operator.backup.Receipt;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ArchiveTest {
+    private static final String PATH = "shop/cache/a.rdb";
+    private static final String SHA256_OF_ABC = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+    @TempDir
+    private Path store;
+
+    @TempDir
+    private Path disk;
+
+    private Archive archive() {
+        return new Archive(new FolderStore(store));
+    }
+
+    private Receipt save(String path, long bytes) throws IOException {
+        return archive().save(path, new ByteArrayInputStream("abc".getBytes(StandardCharsets.UTF_8)), bytes);
+    }
+
+    private String seed() throws IOException {
+        return Seeding.seed(archive(), PATH, Optional.empty(), disk);
+    }
+
+    @Test
+    void a_backup_lies_beside_a_checksum_that_sha256sum_reads() throws IOException {
+        assertThat(save(PATH, 3)).isEqualTo(new Receipt(3, SHA256_OF_ABC));
+
+        assertThat(store.resolve(PATH + ".sha256")).hasContent(SHA256_OF_ABC + "  a.rdb");
+        assertThatThrownBy(() -> archive().requireFree(PATH)).hasMessageContaining("no backup is overwritten");
+    }
+
+    @Test
+    void a_snapshot_that_breaks_off_leaves_nothing() {
+        assertThatThrownBy(() -> save(PATH, 4)).hasMessage("the snapshot broke off after 3 of 4 bytes");
+
+        assertThat(store.resolve("shop/cache")).isEmptyDirectory();
+    }
+
+    @Test
+    void a_removal_takes_what_a_killed_writer_left_and_nobody_elses_file() throws IOException {
+        save(PATH, 3);
+        Files.writeString(store.resolve(PATH + ".partial"), "ab");
+        Files.writeString(store.resolve(PATH + ".mine"), "ab");
+
+        archive().remove(PATH);
+
+        assertThat(store.resolve("shop/cache").toFile().list()).containsExactly("a.rdb.mine");
+        assertThatThrownBy(() -> archive().remove("../other")).hasMessageContaining("wanted one inside of");
+    }
+
+    @Test
+    void a_restore_that_was_killed_at_any_point_is_begun_again() throws IOException {
+        save(PATH, 3);
+        Files.writeString(disk.resolve("restore.partial"), "something longer");
+        Files.writeString(disk.resolve(Seeding.NOTE), PATH);
+        assertThat(Seeding.isDone(disk)).isFalse();
+
+        seed();
+
+        assertThat(disk.resolve(Seeding.SNAPSHOT)).hasContent("abc");
+        assertThat(Seeding.isDone(disk)).isTrue();
+    }
+
+    @Test
+    void a_damaged_backup_or_one_without_its_checksum_reaches_no_node() throws IOException {
+        save(PATH, 3);
+        Files.writeString(store.resolve(PATH), "abd");
+        assertThatThrownBy(this::seed).hasMessageContaining("is damaged: wanted SHA-256 " + SHA256_OF_ABC);
+
+        Files.delete(store.resolve(PATH + ".sha256"));
+        assertThatThrownBy(this::seed).hasMessageContaining("never completed");
+
+        assertThat(disk).isEmptyDirectory();
+    }
+
+    @Test
+    void a_volume_with_data_is_never_overwritten() throws IOException {
+        save(PATH, 3);
+        Files.writeString(disk.resolve(Seeding.SNAPSHOT), "older");
+
+        assertThatThrownBy(this::seed).hasMessageContaining("holds data");
+
+        assertThat(Seeding.isDone(disk)).isFalse();
+        assertThat(disk.resolve(Seeding.SNAPSHOT)).hasContent("older");
+    }
+}
