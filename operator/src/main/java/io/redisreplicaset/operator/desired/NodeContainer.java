@@ -126,7 +126,7 @@ public final class NodeContainer {
                 .build();
     }
 
-    private static VolumeMount mount(String volume, String path, boolean isReadOnly) {
+    static VolumeMount mount(String volume, String path, boolean isReadOnly) {
         return new VolumeMountBuilder()
                 .withName(volume)
                 .withMountPath(path)

@@ -109,7 +109,7 @@ public final class NodePods {
                 .build();
     }
 
-    private static PodSecurityContext security() {
+    static PodSecurityContext security() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(USER)
@@ -152,7 +152,7 @@ public final class NodePods {
                 .build();
     }
 
-    private static Volume whole(String volume, String secret) {
+    static Volume whole(String volume, String secret) {
         return new VolumeBuilder()
                 .withName(volume)
                 .withNewSecret()
@@ -162,7 +162,7 @@ public final class NodePods {
                 .build();
     }
 
-    private static Volume secret(String volume, AuthSpec.SecretRef secret) {
+    static Volume secret(String volume, AuthSpec.SecretRef secret) {
         return new VolumeBuilder()
                 .withName(volume)
                 .withNewSecret()

@@ -102,6 +102,12 @@ final class SpecFile {
             problems.add(
                     new Problem("spec.persistence.fromVolumeSnapshot", "nothing, since rrs local has none", snapshot));
         }
+        if (set.getSpec().backup() != null) {
+            problems.add(new Problem("spec.backup", "nothing, since rrs local has no Jobs", "a store"));
+        }
+        if (set.getSpec().bootstrap() != null) {
+            problems.add(new Problem("spec.bootstrap", "nothing, since rrs local has no backups", "a backup"));
+        }
         if (before != null) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
             String name = before.getMetadata().getName();

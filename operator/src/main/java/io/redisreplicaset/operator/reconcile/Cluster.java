@@ -17,6 +17,7 @@ record Cluster(
         NodeClaims claims,
         MasterSlices slices,
         HostEvents hosts,
+        Backups backups,
         SetEvents events,
         OperatorMetrics metrics,
         InstantSource steadyClock,

@@ -7,6 +7,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.backup.RestorePlan;
 import io.redisreplicaset.operator.coordinator.ProfileKeeper;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
@@ -50,6 +51,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetHosts hosts;
     private final PodTrial trial;
     private final TlsCare tls;
+    private final BackupCare backups;
+    private final RestoreCare restore;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
     private final Commands commands;
@@ -69,6 +72,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.trial = new PodTrial(cluster);
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
+        this.backups = new BackupCare(cluster);
+        this.restore = new RestoreCare(cluster);
         this.secrets = secrets;
         this.profiles = new ProfileKeeper(this, secrets, cluster.steadyClock());
         this.commands = commands;
@@ -91,6 +96,24 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     TlsCare tls() {
         return tls;
+    }
+
+    BackupCare backups() {
+        return backups;
+    }
+
+    /// Whether the set can't begin, for lack of the backup that it is to begin with. Its status says so then.
+    boolean awaitsBackup() {
+        RedisReplicaSet set = wanted;
+        Optional<String> obstacle = restore.obstacle(set);
+        obstacle.ifPresent(why -> reportAside(
+                status -> restore.describe(set, status).toBuilder()
+                        .observedGeneration(set.getMetadata().getGeneration())
+                        .phase(Phase.CREATING)
+                        .phaseReason(why)
+                        .build(),
+                Phase.CREATING));
+        return obstacle.isPresent();
     }
 
     RedisReplicaSet wanted() {
@@ -130,7 +153,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     @Override
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
-        return trial.heeded(IntentReader.intent(set, revision(set)));
+        return trial.heeded(IntentReader.intent(set, revision(set)).restored(RestorePlan.isWanted(set)));
     }
 
     private String revision(RedisReplicaSet set) {
@@ -217,7 +240,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         RedisReplicaSet set = wanted;
         int ordinal = ordinal(set, node);
         cluster.claims().create(set, ordinal);
-        cluster.pods().create(NodePods.pod(set, ordinal, NodeRole.JOINING, image(), tls.setup(set)));
+        Pod pod = NodePods.pod(set, ordinal, NodeRole.JOINING, image(), tls.setup(set));
+        cluster.pods().create(restore.prepare(set, stored.getStatus(), ordinal, pod));
     }
 
     @Override
@@ -275,6 +299,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             status = tls.describe(judged, volumes.see(judged, view, status));
+            status = backups.describe(judged, restore.describe(judged, status));
             if (status.equals(stored.getStatus())) {
                 break;
             }

@@ -35,6 +35,7 @@ final class PodTrouble {
         }
         String name = pod.getMetadata().getName();
         return unscheduled(status)
+                .or(() -> unprepared(status))
                 .or(() -> node(status).flatMap(PodTrouble::notRunning))
                 .or(() -> ofOthers(status))
                 .map(why -> new Trouble(name + " " + why.sentence(), why.isRefusal()));
@@ -46,6 +47,14 @@ final class PodTrouble {
                         "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
                 .map(PodCondition::getMessage)
                 .map(message -> new Trouble("finds no host: " + message, false))
+                .findFirst();
+    }
+
+    /// An init container is ready once it has done its work.
+    private static Optional<Trouble> unprepared(PodStatus status) {
+        return status.getInitContainerStatuses().stream()
+                .filter(container -> !Boolean.TRUE.equals(container.getReady()))
+                .flatMap(container -> notRunning(container).stream())
                 .findFirst();
     }
 

@@ -40,7 +40,8 @@ public final class IntentReader {
                 annotation(set, SWITCHOVER_TO).filter(nodeNames(set)::contains),
                 allowedEpoch(set),
                 !spec.config().isEmpty(),
-                UpkeepReader.upkeep(set, revision));
+                UpkeepReader.upkeep(set, revision),
+                false);
     }
 
     private static Disks disks(RedisReplicaSet set) {
