@@ -40,6 +40,7 @@ final class ArchitectureTest {
             row("acl", "resp", "text"),
             row("replication", "login", "resp"),
             row("membership", "replication"),
+            row("source", "membership", "replication"),
             row("persistence", "failure", "keyspace", "linux", "resp", "text", "value"),
             row("script", "resp", "text"),
             row("sentinel", "config", "membership", "resp", "text"),
@@ -73,6 +74,7 @@ final class ArchitectureTest {
                     "persistence",
                     "resp",
                     "script",
+                    "source",
                     "structure",
                     "text",
                     "value"),
@@ -88,6 +90,7 @@ final class ArchitectureTest {
                     "persistence",
                     "resp",
                     "sentinel",
+                    "source",
                     "text",
                     "tls"),
             row(
@@ -117,18 +120,21 @@ final class ArchitectureTest {
             row("engine.aof", "engine", "engine.snapshot"),
             row("engine.replicas", "engine", "engine.snapshot"),
             row("engine.upstream", "engine", "engine.snapshot"),
+            row("engine.source", "engine", "engine.snapshot", "engine.upstream"),
             row("engine.shutdown", "engine", "engine.snapshot"),
             row(
                     "engine.replication",
                     "engine",
                     "engine.snapshot",
                     "engine.replicas",
+                    "engine.source",
                     "engine.upstream",
                     "engine.shutdown"),
             row(
                     "engine.member",
                     "engine",
                     "engine.snapshot",
+                    "engine.source",
                     "engine.upstream",
                     "engine.shutdown",
                     "engine.replication")));
@@ -145,6 +151,7 @@ final class ArchitectureTest {
         "replication",
         "membership",
         "sentinel",
+        "source",
         "persistence.aof",
         "persistence.rdb"
     };

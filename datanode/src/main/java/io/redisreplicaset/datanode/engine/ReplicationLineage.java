@@ -118,6 +118,12 @@ public final class ReplicationLineage {
         propagation.forgetDatabase();
     }
 
+    /// Whether this master passes on what a source sends, or writes the history itself.
+    public void relays(boolean wanted) {
+        isUpstreams = wanted;
+        propagation.forgetDatabase();
+    }
+
     /// This node follows another one from here on.
     public void demoted() {
         if (isUpstreams) {

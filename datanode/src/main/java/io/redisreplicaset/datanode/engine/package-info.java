@@ -16,6 +16,7 @@
 /// ```
 ///   member                            this node as a member of its set
 ///   replication                       whom it follows and who follows it, together
+///   source                            a server outside that the master of a set follows
 ///   upstream, replicas, shutdown      whom it follows; who follows it; the orderly end
 ///   aof                               every change on the disk
 ///   snapshot                          the data, written out and read in

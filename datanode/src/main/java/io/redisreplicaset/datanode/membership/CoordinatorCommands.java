@@ -74,7 +74,9 @@ public final class CoordinatorCommands {
         }
         long rootEpoch = node.history.rootEpoch() == 0 ? newEpoch : node.history.rootEpoch();
         try {
-            return new Accepted(becomeMaster(new HistoryMarker(setId, newEpoch, voters, writeQuorum, rootEpoch)));
+            Optional<SourceMark> source = node.history.marker().flatMap(last -> last.sourceAt(node.history.offset()));
+            return new Accepted(
+                    becomeMaster(new HistoryMarker(setId, newEpoch, voters, writeQuorum, rootEpoch, source)));
         } catch (IllegalArgumentException e) {
             return new Refused("ERR " + e.getMessage());
         }

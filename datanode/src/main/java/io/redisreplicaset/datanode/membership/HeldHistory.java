@@ -35,6 +35,10 @@ final class HeldHistory {
         return marker.map(HistoryMarker::rootEpoch).orElse(0L);
     }
 
+    boolean isOfSource() {
+        return marker.isPresent() && marker.get().beginsRelay();
+    }
+
     List<String> voters() {
         return marker.map(HistoryMarker::voters).orElse(List.of());
     }

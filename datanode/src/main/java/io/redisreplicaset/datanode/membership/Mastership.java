@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.membership.Effect.Notify;
 import io.redisreplicaset.datanode.membership.WriteGate.Parking;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What a node owes its ordinary clients: which commands run, which wait, which replies may go out.
 ///
@@ -32,6 +33,9 @@ final class Mastership {
     private long committedEpoch;
     private HandOver handOver = HandOver.NONE;
 
+    /// What writes are answered with because of a source; empty where they are taken.
+    private Optional<String> readOnly = Optional.empty();
+
     /// What watchers were told last.
     private boolean toldWritesOpen;
 
@@ -47,6 +51,7 @@ final class Mastership {
         isMaster = true;
         handOver = HandOver.NONE;
         epoch = marker.epoch();
+        obey(marker);
         toldWritesOpen = false;
         writes.unpark();
         quorum.begin(marker.epoch(), self, marker.voters(), marker.writeQuorum());
@@ -54,6 +59,11 @@ final class Mastership {
             quorum.stored(0);
         }
         return hasParked ? List.of(new Log(ClientNews.CLIENTS_GO_ON)) : List.of();
+    }
+
+    /// The marker says whether the set takes writes at all.
+    void obey(HistoryMarker marker) {
+        readOnly = marker.source().flatMap(mark -> mark.stage().refusal());
     }
 
     /// Closes writes. Clients wait a little, for a promotion of the same node.
@@ -133,7 +143,12 @@ final class Mastership {
     }
 
     List<Effect> markerAppended(long endOffset, long nowNanos) {
-        quorum.markerAppended(endOffset);
+        if (quorum.markerIsAppended()) {
+            // One more of the same epoch, about a source: what is committed stays so.
+            quorum.appended(endOffset);
+        } else {
+            quorum.markerAppended(endOffset);
+        }
         List<Effect> effects = new ArrayList<>(noteWrites(nowNanos));
         effects.addAll(noteMarkerCommitted());
         return effects;
@@ -166,7 +181,7 @@ final class Mastership {
     }
 
     long writesOpenUntilNanos() {
-        return isMaster && quorum.markerIsAppended() ? writes.openUntilNanos() : WriteGate.CLOSED;
+        return isMaster && quorum.markerIsAppended() && readOnly.isEmpty() ? writes.openUntilNanos() : WriteGate.CLOSED;
     }
 
     WriteVerdict verdict(long nowNanos) {
@@ -176,7 +191,15 @@ final class Mastership {
         if (!quorum.markerIsAppended() || isPaused()) {
             return new WriteVerdict.Park();
         }
-        return nowNanos < writes.openUntilNanos() ? new WriteVerdict.Execute() : new WriteVerdict.Refuse(ISOLATED);
+        if (isIsolated(nowNanos)) {
+            return new WriteVerdict.Refuse(ISOLATED);
+        }
+        return readOnly.isEmpty() ? new WriteVerdict.Execute() : new WriteVerdict.Refuse(readOnly.get());
+    }
+
+    /// Whether a write that does not have to wait is refused for want of a majority.
+    boolean isIsolated(long nowNanos) {
+        return quorum.markerIsAppended() && !isPaused() && nowNanos >= writes.openUntilNanos();
     }
 
     boolean readsAreParked() {

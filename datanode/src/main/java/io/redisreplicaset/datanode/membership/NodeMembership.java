@@ -20,6 +20,7 @@ public final class NodeMembership {
     private final NodeState node;
     private final CoordinatorCommands commands;
     private final ReplicaSide replica;
+    private final SourceSide source;
     private boolean shuttingDown;
 
     /// A node that has begun, and what its owner must do before it listens to anybody.
@@ -33,6 +34,7 @@ public final class NodeMembership {
         this.node = node;
         commands = new CoordinatorCommands(node);
         replica = new ReplicaSide(node);
+        source = new SourceSide(node);
     }
 
     /// Starts a node. It begins with writes closed, whatever it was before; a replica goes on with its last
@@ -70,6 +72,11 @@ public final class NodeMembership {
     /// For a node that has an upstream.
     public ReplicaSide replica() {
         return replica;
+    }
+
+    /// For a set that follows a server outside, or is followed by another set.
+    public SourceSide source() {
+        return source;
     }
 
     // ------------------------------------------------------------------ heartbeats
@@ -136,9 +143,7 @@ public final class NodeMembership {
     /// may have been elected, and this one would answer with old data.
     public MasterRoute masterRoute(long nowNanos) {
         if (node.isMaster()) {
-            return writeVerdict(nowNanos) instanceof WriteVerdict.Refuse
-                    ? new MasterRoute.Nowhere()
-                    : new MasterRoute.Here();
+            return node.mastership.isIsolated(nowNanos) ? new MasterRoute.Nowhere() : new MasterRoute.Here();
         }
         return MasterRoute.fromElsewhere(
                 Math.max(node.epoch(), node.promises.promisedEpoch()), upstream(), node.peers.statuses(nowNanos));

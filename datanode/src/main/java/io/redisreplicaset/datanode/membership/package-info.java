@@ -51,6 +51,8 @@
 /// | [ReplicaHello], [FullSyncGuard] | how it introduces itself there; when a whole copy must not flow |
 /// | `HeldHistory`, `Intactness` | which history the data are; whether they are all that was ever acked |
 /// | [HistoryMarker] | the line in the history at which an epoch begins |
+/// | [SourceSide], [SourceStage] | the set as the copy of a server outside; how far that has come |
+/// | [SourceMark], [SourcePosition] | what a marker says of that; a place in that server's history |
 /// | [MasterRoute] | where a client belongs that asks for the master |
 /// | [MembershipStatus], [PeerStatus], [StatusEvent] | the status map; its rows of peers; why a watcher is sent it |
 /// | [MembershipConfig], [Bounds] | what the configuration says; what ids, names and epochs may look like |

@@ -9,7 +9,9 @@ import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.engine.member.SetMember;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
+import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
+import io.redisreplicaset.datanode.membership.SourceStage;
 import io.redisreplicaset.datanode.transport.OwnerLoop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -94,7 +96,13 @@ final class Admin implements EnginePart {
         Optional<MembershipStatus> status = membership.map(Membership::member).flatMap(SetMember::status);
         long replicas = core.clients().all().stream().filter(Client::isReplica).count();
         return new NodeView(
-                service(status), member(status), keys(), traffic(replicas), replication(replicas), core.certificates());
+                service(status),
+                member(status),
+                keys(),
+                traffic(replicas),
+                replication(replicas),
+                source(),
+                core.certificates());
     }
 
     private NodeView.Service service(Optional<MembershipStatus> status) {
@@ -146,12 +154,30 @@ final class Admin implements EnginePart {
         }
         return switch (role) {
             case "master" ->
-                status.filter(present -> !present.writesOpen() && !present.paused())
+                status.filter(present -> !present.writesOpen() && !present.paused() && !isReadOnlyMaster())
                         .map(present -> "writes are closed: fewer than a majority of the set is heard")
                         .orElse("");
             case "replica" -> obstacleOfReplica();
             default -> "the node is " + role + ": it waits for its coordinator";
         };
+    }
+
+    /// Its set takes no writes because of a source, and it serves reads as ever.
+    private boolean isReadOnlyMaster() {
+        return membership
+                .filter(present -> present.member().masterRoute() instanceof MasterRoute.Here)
+                .isPresent();
+    }
+
+    private NodeView.Source source() {
+        return membership
+                .flatMap(present -> present.member().source())
+                .map(report -> new NodeView.Source(
+                        report.stage() != SourceStage.CUT_OVER,
+                        report.stage().needsSource() && !report.link().isWell(),
+                        report.link().lagBytes(),
+                        report.link().lagMillis()))
+                .orElse(NodeView.Source.NONE);
     }
 
     private String obstacleOfReplica() {

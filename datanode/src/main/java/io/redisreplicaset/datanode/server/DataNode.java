@@ -57,6 +57,7 @@ import io.redisreplicaset.datanode.transport.Encryption;
 import io.redisreplicaset.datanode.transport.Listeners;
 import io.redisreplicaset.datanode.transport.OwnerLoop;
 import io.redisreplicaset.datanode.transport.ReplicaFeed;
+import io.redisreplicaset.datanode.transport.SourceNetwork;
 import io.redisreplicaset.datanode.transport.TransferLinks;
 import io.redisreplicaset.datanode.transport.TransportKind;
 import io.redisreplicaset.datanode.transport.UpstreamConnector;
@@ -175,6 +176,8 @@ final class DataNode {
                 new Client(0, new SilentConnection("?:0"), 0));
         replication.connect(engine);
         membership.ifPresent(present -> present.connect(replication, engine, snapshots, loop.tasks()));
+        membership.ifPresent(
+                present -> present.member().connect(replication.forSource(new SourceNetwork(loop, settings))));
         listeners = new Listeners(engine, loop, membership.map(Membership::masterPort));
         listeners.open(settings);
         exit.stopsListeningBy(listeners::close);

@@ -26,6 +26,7 @@ final class NodeMetrics {
         describeKeys(new Group<>(NodeView::keys));
         describeTraffic(new Group<>(NodeView::traffic));
         describeReplication(new Group<>(NodeView::replication));
+        describeSource(new Group<>(NodeView::source));
         new Group<>(NodeView::certificates)
                 .gauge(
                         "rrs.node.tls.certificate.expiry.timestamp.seconds",
@@ -111,6 +112,25 @@ final class NodeMetrics {
                 NodeView.Replication::backlogBytes);
         replication.counter("rrs.node.sync.full", "Full syncs served.", NodeView.Replication::fullSyncs);
         replication.counter("rrs.node.sync.partial", "Partial syncs served.", NodeView.Replication::partialSyncs);
+    }
+
+    private static void describeSource(Group<NodeView.Source> source) {
+        source.gauge(
+                "rrs.node.source.read.only",
+                "1 on the master of a set that follows a source, or has yielded to another set.",
+                now -> truth(now.isReadOnly()));
+        source.gauge(
+                "rrs.node.source.failing",
+                "1 on a master that is to follow a source, and does not.",
+                now -> truth(now.isFailing()));
+        source.gauge(
+                "rrs.node.source.lag.bytes",
+                "Bytes that the source had and the master lacks.",
+                NodeView.Source::lagBytes);
+        source.gauge(
+                "rrs.node.source.lag.seconds",
+                "Age of the oldest write of the source that the master may lack.",
+                now -> now.lagMillis() / 1000.0);
     }
 
     private static double truth(boolean value) {

@@ -12,6 +12,7 @@ record NodeView(
         Keys keys,
         Traffic traffic,
         Replication replication,
+        Source source,
         Certificates certificates) {
     /// Whether clients may be sent here.
     ///
@@ -47,6 +48,14 @@ record NodeView(
     record Replication(
             long offset, long backlogBytes, long linkDownMillis, long replicas, long fullSyncs, long partialSyncs) {}
 
+    /// What a master knows of its set's source.
+    ///
+    /// @param isReadOnly the set follows one, or has yielded to another set
+    /// @param isFailing it is to follow one, and does not
+    record Source(boolean isReadOnly, boolean isFailing, long lagBytes, long lagMillis) {
+        static final Source NONE = new Source(false, false, 0, 0);
+    }
+
     /// Before the first tick.
     static NodeView starting() {
         return new NodeView(
@@ -55,6 +64,7 @@ record NodeView(
                 new Keys(0, 0, 0, 0),
                 new Traffic(0, 0, 0, 0, 0, 0),
                 new Replication(0, 0, -1, 0, 0, 0),
+                Source.NONE,
                 Certificates.NONE);
     }
 }

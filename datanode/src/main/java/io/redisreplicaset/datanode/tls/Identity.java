@@ -20,7 +20,7 @@ final class Identity extends X509ExtendedKeyManager {
     private final List<X509Certificate> chain;
     private final PrivateKey key;
 
-    private Identity(List<X509Certificate> chain, PrivateKey key) {
+    Identity(List<X509Certificate> chain, PrivateKey key) {
         this.chain = chain;
         this.key = key;
     }

@@ -69,7 +69,7 @@ public final class TlsContext {
         ciphers = ciphers(options, List.of(server.getDefaultSSLParameters().getCipherSuites()));
     }
 
-    private static TrustManager[] trustIn(Set<X509Certificate> authorities) {
+    static TrustManager[] trustIn(Set<X509Certificate> authorities) {
         if (authorities.isEmpty()) {
             return new TrustManager[0]; // nobody, where null would be the JDK's public authorities
         }

@@ -59,6 +59,10 @@ public final class OwnerLoop {
         return encryption.ofLink(kind.client(), Directives.TLS_REPLICATION);
     }
 
+    Channel newPlainLink() {
+        return kind.client();
+    }
+
     public ManualIoEventLoop eventLoop() {
         return loop;
     }

@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The connection of a replica to its upstream, from the search for the address to the close. It carries bytes, and
@@ -33,6 +34,7 @@ final class UpstreamChannel implements UpstreamConnection, OwnerLoop.Unflushed {
     private final OwnerLoop owner;
     private final Settings settings;
     private final Listener listener;
+    private final Sockets sockets;
     private final ReadSwitch readSwitch = new ReadSwitch();
     private @Nullable Channel connecting;
     private @Nullable ChannelHandlerContext context;
@@ -40,7 +42,18 @@ final class UpstreamChannel implements UpstreamConnection, OwnerLoop.Unflushed {
     private boolean isAbandoned;
     private boolean isUnflushed;
 
+    /// Makes the socket, with its TLS.
+    interface Sockets {
+        /// @param failed to be told why, where it can't be opened
+        Channel make(Consumer<String> failed);
+    }
+
     UpstreamChannel(OwnerLoop owner, Settings settings, Listener listener) {
+        this(owner, settings, listener, _ -> owner.newLink());
+    }
+
+    UpstreamChannel(OwnerLoop owner, Settings settings, Listener listener, Sockets sockets) {
+        this.sockets = sockets;
         this.owner = owner;
         this.settings = settings;
         this.listener = listener;
@@ -64,7 +77,7 @@ final class UpstreamChannel implements UpstreamConnection, OwnerLoop.Unflushed {
         }
         ChannelFuture future = new Bootstrap()
                 .group(owner.eventLoop())
-                .channelFactory(owner::newLink)
+                .channelFactory(() -> sockets.make(this::failed))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         Math.min(timeoutSeconds * MILLIS_A_SECOND, Integer.MAX_VALUE))
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)

@@ -22,6 +22,7 @@
 /// | [MasterPort], `Passage` | the port that means "the master"; one client on it |
 /// | `PassageLine` | how many of them are announced to the master at once, and how long the others wait |
 /// | `MasterLink`, `PassageClock` | its connection to the master; when that one ends |
+/// | [SourceNetwork] | opens links to the source of a set |
 /// | [UpstreamConnector], `UpstreamChannel` | opens links to upstreams; one of them |
 /// | [ReplicaFeed] | the way out to one replica |
 /// | [PeerLinks], `PeerLink` | heartbeats to the other nodes of the set; one connection for them |

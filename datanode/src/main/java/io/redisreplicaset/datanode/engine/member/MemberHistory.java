@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine.member;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -10,11 +11,12 @@ import io.redisreplicaset.datanode.membership.Outcome;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;
 import io.redisreplicaset.datanode.membership.Role;
+import io.redisreplicaset.datanode.membership.SourceSide;
 import java.util.List;
 import java.util.Optional;
 
 /// What replication asks and tells a member of a set: whose history may come here, and who may copy this node's.
-final class MemberHistory implements SetMembership {
+final class MemberHistory implements SetMembership, SourcePorts.Member {
     private final EngineCore core;
     private final SetPassword password;
     private final MemberMachine machine;
@@ -37,7 +39,9 @@ final class MemberHistory implements SetMembership {
     @Override
     public boolean writesHistory() {
         NodeMembership membership = machine.membershipIfLoaded();
-        return membership != null && membership.role() == Role.MASTER;
+        return membership != null
+                && membership.role() == Role.MASTER
+                && !membership.source().isRelaying();
     }
 
     // ------------------------------------------------------------------ the upstream
@@ -88,7 +92,12 @@ final class MemberHistory implements SetMembership {
     public boolean markerApplied(String text, long endOffset) {
         try {
             HistoryMarker marker = HistoryMarker.parse(text);
+            boolean isAboutSource = marker.source().isPresent()
+                    && machine.membership().marker().map(HistoryMarker::epoch).equals(Optional.of(marker.epoch()));
             machine.carryOut(replica().markerApplied(marker, endOffset));
+            if (isAboutSource) {
+                return true;
+            }
             boolean isTaken =
                     machine.membership().marker().filter(marker::equals).isPresent();
             core.log()
@@ -169,5 +178,22 @@ final class MemberHistory implements SetMembership {
     public Optional<String> markerText() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? Optional.empty() : membership.marker().map(HistoryMarker::render);
+    }
+
+    // ------------------------------------------------------------------ a source
+
+    @Override
+    public SourceSide side() {
+        return machine.membership().source();
+    }
+
+    @Override
+    public void carryOut(List<Effect> effects) {
+        machine.carryOut(effects);
+    }
+
+    @Override
+    public SetMembership history() {
+        return this;
     }
 }

@@ -4,6 +4,8 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.member.SetMember.MemberDisk;
 import io.redisreplicaset.datanode.engine.member.SetMember.Ports;
+import io.redisreplicaset.datanode.engine.source.Importer;
+import io.redisreplicaset.datanode.engine.source.SourceReport;
 import io.redisreplicaset.datanode.membership.ClientNews;
 import io.redisreplicaset.datanode.membership.Effect;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -17,6 +19,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The running [NodeMembership] of this node, and the hands that carry its effects out: in order, before anyone is
@@ -34,6 +37,8 @@ final class MemberMachine {
     private boolean isLeaving;
     private boolean lackedBase;
     private long appendedOffset;
+    private long appendedEpoch;
+    private @Nullable Importer importer;
 
     MemberMachine(EngineCore core, MembershipConfig config) {
         this.core = core;
@@ -46,6 +51,20 @@ final class MemberMachine {
         ports = all;
         MemberDisk disk = all.disk();
         meta = new MetaWriter(disk.store(), disk.worker(), disk.owner(), core.clock(), core.log(), this::remembered);
+    }
+
+    void connect(Importer ofSource) {
+        importer = ofSource;
+    }
+
+    /// Null while the data is being loaded, and on a node that has no way to a source.
+    @Nullable
+    Importer importer() {
+        return membership == null ? null : importer;
+    }
+
+    Optional<SourceReport> source() {
+        return Optional.ofNullable(importer()).flatMap(Importer::report);
     }
 
     void begin(NodeMembership.Boot boot) {
@@ -114,7 +133,8 @@ final class MemberMachine {
                         membership().awaitsDisk(),
                         lacksBase(),
                         ports().saves().savedPercent(),
-                        meta().space()));
+                        meta().space()),
+                source());
     }
 
     private boolean lacksBase() {
@@ -191,9 +211,12 @@ final class MemberMachine {
     private void appendMarker(HistoryMarker marker) {
         long end = ports().replication().appendMarker(marker);
         appendedOffset = end;
-        core.log()
-                .notice("Master of epoch " + marker.epoch() + ", offset " + end + ", "
-                        + marker.voters().size() + " voters, write quorum " + marker.writeQuorum());
+        if (marker.epoch() != appendedEpoch) {
+            appendedEpoch = marker.epoch();
+            core.log()
+                    .notice("Master of epoch " + marker.epoch() + ", offset " + end + ", "
+                            + marker.voters().size() + " voters, write quorum " + marker.writeQuorum());
+        }
         carryOut(membership().markerAppended(end, core.clock().nanos()));
     }
 

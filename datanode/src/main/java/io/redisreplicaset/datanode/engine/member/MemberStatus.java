@@ -6,12 +6,14 @@ import io.redisreplicaset.datanode.engine.Certificates;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.InfoReport;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
+import io.redisreplicaset.datanode.engine.source.SourceReport;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The status map of `config/docs/node-protocol.md`, from the membership's part and the engine's.
 final class MemberStatus {
@@ -24,8 +26,9 @@ final class MemberStatus {
             MembershipStatus status,
             EngineCore core,
             MemberReplication replication,
-            DiskReport disk) {
-        reply.map(FIELDS);
+            DiskReport disk,
+            Optional<SourceReport> source) {
+        reply.map(FIELDS + (source.isPresent() ? SourceReport.FIELDS : 0));
         text(reply, "setId", status.setId());
         text(reply, "nodeId", status.nodeId());
         text(reply, "name", status.name());
@@ -74,6 +77,7 @@ final class MemberStatus {
         certificates(reply, core.certificates());
         replicas(reply, replication);
         peers(reply, status.peers());
+        source.ifPresent(report -> report.write(reply));
     }
 
     private static int loadedPercent(EngineCore core) {

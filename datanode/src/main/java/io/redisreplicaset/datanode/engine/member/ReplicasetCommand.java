@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.ConnectionLimit;
 import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.source.SourceCommand;
 import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.membership.CoordinatorCommands;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
@@ -18,8 +19,11 @@ import io.redisreplicaset.datanode.membership.PeerAddress;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// REPLICASET: who may say it, the arguments of each subcommand, and when its answer is known. See
 /// `config/docs/node-protocol.md`.
@@ -27,11 +31,20 @@ final class ReplicasetCommand implements MembershipControl {
     private final EngineCore core;
     private final SetPassword password;
     private final MemberMachine machine;
+    private @Nullable SourceCommand source;
 
     ReplicasetCommand(EngineCore core, SetPassword password, MemberMachine machine) {
         this.core = core;
         this.password = password;
         this.machine = machine;
+    }
+
+    void connect(SourceCommand ofSource) {
+        source = ofSource;
+    }
+
+    private SourceCommand source() {
+        return Objects.requireNonNull(source, "the member was not connected");
     }
 
     @Override
@@ -46,7 +59,8 @@ final class ReplicasetCommand implements MembershipControl {
 
     @Override
     public void run(Invocation in) {
-        if (!in.client().isControl()) {
+        // Another set knows no password but that of a client, whose ACL has allowed this command.
+        if (!in.client().isControl() && !in.is(1, "yield")) {
             throw new ErrorReply("NOPERM REPLICASET is for the operator and the nodes of the set:"
                     + " 'AUTH replicaset <password>' comes first");
         }
@@ -86,6 +100,17 @@ final class ReplicasetCommand implements MembershipControl {
                 in.reply().ok();
                 machine.watchers().add(in.client());
             }
+            case "source" -> {
+                require(in, 5, 6);
+                source().run(in, epoch(in, 3));
+                machine.watchers().push("link");
+                machine.writeStatus(in.reply());
+            }
+            case "yield" -> {
+                require(in, 2, 2);
+                source().yieldWrites();
+                in.reply().ok();
+            }
             case "heartbeat" -> heartbeat(in, nowNanos);
             case "client" -> client(in, nowNanos);
             case "help" -> help(in);
@@ -100,7 +125,8 @@ final class ReplicasetCommand implements MembershipControl {
 
     /// Whether the command may make this node go on with a history, its own or another one's. FENCE only ends a role.
     private static boolean beginsRole(Invocation in) {
-        return in.count() > 1 && (in.is(1, "promote") || in.is(1, "follow") || in.is(1, "pause"));
+        return in.count() > 1
+                && Stream.of("promote", "follow", "pause", "source", "yield").anyMatch(word -> in.is(1, word));
     }
 
     private static void require(Invocation in, int least, int most) {
@@ -229,6 +255,10 @@ final class ReplicasetCommand implements MembershipControl {
                 "    The other nodes of the set, for heartbeats.",
                 "PROFILE [TRY|KEEP <sealed>]",
                 "    Put settings, users and passwords in force; tell the serial of those that are.",
+                "SOURCE <setId> <epoch> BEGIN|END|UNLINK|REPLACE <name>|FORCE <name>|LINK <sealed>|CUTOVER <how>",
+                "    Follow a server outside of the set, and take its writes over.",
+                "YIELD",
+                "    From a set that follows this one: take no writes any more.",
                 "WATCH",
                 "    Push the status at every change.",
                 "HEARTBEAT <setId> <nodeId> <name> <promisedEpoch>",

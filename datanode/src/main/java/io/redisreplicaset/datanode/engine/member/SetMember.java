@@ -11,6 +11,10 @@ import io.redisreplicaset.datanode.engine.SetMembership;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParties;
 import io.redisreplicaset.datanode.engine.snapshot.Saves;
+import io.redisreplicaset.datanode.engine.source.Importer;
+import io.redisreplicaset.datanode.engine.source.SourceCommand;
+import io.redisreplicaset.datanode.engine.source.SourcePorts;
+import io.redisreplicaset.datanode.engine.source.SourceReport;
 import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
 import io.redisreplicaset.datanode.membership.LoadedHistory;
@@ -75,6 +79,14 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
         machine.connect(all);
     }
 
+    /// The same for following a source.
+    public void connect(SourcePorts ports) {
+        Importer importer = new Importer(core, ports, history);
+        machine.connect(importer);
+        command.connect(
+                new SourceCommand(core, history, importer, command.password().orElseThrow()));
+    }
+
     /// The data is loaded: begins to take part.
     ///
     /// @param meta what the disk remembers; empty on a new disk
@@ -130,6 +142,11 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
                 .map(membership -> membership.status(core.clock().nanos()));
     }
 
+    /// Empty unless this is the master of a set that has to do with a source.
+    public Optional<SourceReport> source() {
+        return machine.source();
+    }
+
     /// Where a client belongs that asks for the master.
     public MasterRoute masterRoute() {
         NodeMembership membership = machine.membershipIfLoaded();
@@ -142,6 +159,7 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
     public void describe(String section, InfoReport.Lines lines) {
         if (section.equals("replicaset")) {
             status().ifPresent(status -> MemberStatus.describe(lines, status));
+            source().ifPresent(report -> report.describe(lines));
         }
     }
 
@@ -175,6 +193,14 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
     // ------------------------------------------------------------------ turns
 
     @Override
+    public void tick(long nowNanos) {
+        Importer importer = machine.importer();
+        if (importer != null) {
+            importer.tick(nowNanos);
+        }
+    }
+
+    @Override
     public void endOfTurn(long nowNanos) {
         NodeMembership membership = machine.membershipIfLoaded();
         if (membership == null) {
@@ -182,6 +208,10 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
         }
         if (nowNanos >= membership.nextDeadlineNanos()) {
             machine.carryOut(membership.tick(nowNanos));
+        }
+        Importer importer = machine.importer();
+        if (importer != null) {
+            importer.endOfTurn(nowNanos);
         }
         peers.endOfTurn(nowNanos);
         machine.endOfTurn(nowNanos);
@@ -195,6 +225,10 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
         }
         long next = Math.min(membership.nextDeadlineNanos(), peers.nextSuspicionNanos());
         long nanos = next == Long.MAX_VALUE ? next : Math.max(0, next - nowNanos);
+        Importer importer = machine.importer();
+        if (importer != null) {
+            nanos = Math.min(nanos, importer.wantsTurnWithinNanos(nowNanos));
+        }
         return Math.min(nanos, machine.disk().idleNanos(nowNanos));
     }
 

@@ -26,6 +26,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotFacts;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoad;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
+import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
@@ -36,6 +37,7 @@ import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +130,11 @@ public final class Replication
     /// What the set's membership has it do.
     public MemberReplication ofTheSet() {
         return connected().ofTheSet();
+    }
+
+    /// What the master of a set needs to follow a source.
+    public SourcePorts forSource(SourcePorts.Network network) {
+        return new SourcePorts(Objects.requireNonNull(engine), lineage, this::letGoOfReaders, ports.loads(), network);
     }
 
     /// The data and its history are about to be replaced.

@@ -65,6 +65,7 @@ final class SetReplication implements MemberReplication {
 
     @Override
     public long appendMarker(HistoryMarker marker) {
+        lineage.relays(marker.beginsRelay());
         scratch.clear();
         scratch.request(PUBLISH, CHANNEL, marker.render().getBytes(StandardCharsets.UTF_8));
         core.stream().append(scratch.buffer(), 0, scratch.length());

@@ -8,6 +8,7 @@ import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
 import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import io.redisreplicaset.datanode.replication.replica.LineReader;
 import io.redisreplicaset.datanode.replication.replica.LinkAction;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
@@ -27,13 +28,11 @@ public final class UpstreamFollower {
 
     private final EngineCore core;
     private final Engine engine;
-    private final ReplicationLineage lineage;
+    private final Intake intake;
     private final SetMembership membership;
     private final UpstreamConnection.Connector connector;
-    private final UpstreamLoads loads;
     private final UpstreamVoice voice;
     private final DiskErrorHold diskErrors;
-    private final Runnable idChanged;
     private final UpstreamLink link = new UpstreamLink();
     private final LineReader lines = new LineReader();
     private final UpstreamInbox inbox = new UpstreamInbox();
@@ -55,13 +54,20 @@ public final class UpstreamFollower {
             UpstreamConnection.Connector connector,
             UpstreamLoads loads,
             Runnable idChanged) {
+        this(core, engine, membership, connector, new ReplicaIntake(core, lineage, membership, loads, idChanged));
+    }
+
+    public UpstreamFollower(
+            EngineCore core,
+            Engine engine,
+            SetMembership membership,
+            UpstreamConnection.Connector connector,
+            Intake intake) {
         this.core = core;
         this.engine = engine;
-        this.lineage = lineage;
+        this.intake = intake;
         this.membership = membership;
         this.connector = connector;
-        this.loads = loads;
-        this.idChanged = idChanged;
         this.voice = new UpstreamVoice(core, membership);
         this.diskErrors = new DiskErrorHold(core, engine, membership);
     }
@@ -140,15 +146,13 @@ public final class UpstreamFollower {
             case LinkAction.Judge(long epoch, String _) ->
                 events.addLast(new LinkEvent.Judged(membership.upstreamAnswered(epoch)));
             case LinkAction.Resume(Optional<ReplicationId> id) -> resume(id);
-            case LinkAction.Receive(var framing, var id, long offset) -> {
-                snapshot = new SnapshotReader(framing);
-                load = loads.begin(framing, id, offset);
-            }
+            case LinkAction.Receive(var framing, var id, long offset) -> receive(framing, id, offset);
             case LinkAction.Load() -> settleLoad(requireLoad().arrived());
             case LinkAction.DropSnapshot() -> dropSnapshot();
             case LinkAction.Log(boolean isWarning, String line) -> {
                 if (isWarning) {
                     core.log().warning(line);
+                    intake.warned(line);
                 } else {
                     core.log().notice(line);
                 }
@@ -187,11 +191,7 @@ public final class UpstreamFollower {
     }
 
     private void resume(Optional<ReplicationId> id) {
-        if (id.isPresent()) {
-            lineage.continuedUnder(id.get());
-            idChanged.run();
-        }
-        lineage.keepUnderThisId();
+        intake.resumed(id);
         startStream();
     }
 
@@ -203,10 +203,20 @@ public final class UpstreamFollower {
         Client client = new Client(core.clients().newId(), open, core.clock().unixMillis());
         client.kind(Client.Kind.UPSTREAM);
         core.clients().add(client);
-        stream = new UpstreamStream(core, engine, client, lineage, membership);
+        stream = new UpstreamStream(core, engine, client, intake, membership);
     }
 
     // ------------------------------------------------------------------ the snapshot
+
+    private void receive(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
+        Optional<String> refusal = intake.refusalOfCopy(id, offset);
+        if (refusal.isPresent()) {
+            events.addLast(new LinkEvent.Broken("Snapshot from MASTER refused: " + refusal.get()));
+            return;
+        }
+        snapshot = new SnapshotReader(framing);
+        load = intake.copy(framing, id, offset);
+    }
 
     private UpstreamLoad requireLoad() {
         UpstreamLoad running = load;
@@ -271,7 +281,7 @@ public final class UpstreamFollower {
         public void opened() {
             UpstreamConnection open = mine;
             if (open != null && isPresent()) {
-                feed(new LinkEvent.Opened(voice.introduction(open), lineage.request(), asker()));
+                feed(new LinkEvent.Opened(intake.introduction(voice.introduction(open)), intake.request(), asker()));
             }
         }
 
@@ -345,7 +355,10 @@ public final class UpstreamFollower {
             case RECEIVING_SNAPSHOT -> readSnapshot(bytes, at, to);
             // The stream that follows a snapshot is not read before the snapshot is in place.
             case LOADING_SNAPSHOT -> 0;
-            case CONNECTED -> engine.holdsUpstream() || diskErrors.holdsStream() ? 0 : readStream(bytes, at, to);
+            case CONNECTED ->
+                engine.holdsUpstream() || diskErrors.holdsStream() || intake.holdsStream()
+                        ? 0
+                        : readStream(bytes, at, to);
         };
     }
 
@@ -396,8 +409,8 @@ public final class UpstreamFollower {
     private void endOver(UpstreamStream.Obstacle obstacle) {
         switch (obstacle.kind()) {
             case FOREIGN_MARKER -> {}
-            case REFUSED -> loads.awaitCopy();
-            case HALF_APPLIED -> loads.giveUpHistory();
+            case REFUSED -> intake.failed(false);
+            case HALF_APPLIED -> intake.failed(true);
         }
         feed(new LinkEvent.Unapplied(obstacle.what()));
     }
@@ -407,7 +420,7 @@ public final class UpstreamFollower {
         if (handsOver) {
             return LinkEvent.Asker.RESIGNING_MASTER;
         }
-        return lineage.isOwn() && !membership.isMember() ? LinkEvent.Asker.FORMER_MASTER : LinkEvent.Asker.REPLICA;
+        return intake.isAuthor() && !membership.isMember() ? LinkEvent.Asker.FORMER_MASTER : LinkEvent.Asker.REPLICA;
     }
 
     // ------------------------------------------------------------------ acks
@@ -439,7 +452,7 @@ public final class UpstreamFollower {
         if (open != null && link.isConnected() && !link.isOldProtocol()) {
             // An ack would make a replica that applies nothing count for `min-replicas-to-write`.
             if (!diskErrors.holdsStream()) {
-                voice.ack(open, lineage.offset(), link.upstreamIsMember(), probe);
+                voice.ack(open, intake.offset(), intake.syncedOffset(), link.upstreamIsMember(), probe);
             }
             link.acked(core.clock().nanos());
         }

@@ -1,5 +1,8 @@
 package io.redisreplicaset.datanode.engine.upstream;
 
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+
 /// A snapshot on its way from the upstream into this node's data.
 ///
 /// ```
@@ -8,7 +11,7 @@ package io.redisreplicaset.datanode.engine.upstream;
 ///   BY_FILE     bytes -> checked, and into a file -> the data  the default: costs no memory twice
 /// ```
 /// A member of a set takes the way that [CopyPlace] says; others that of `repl-diskless-load`.
-interface UpstreamLoad {
+public interface UpstreamLoad {
     /// How a snapshot ends.
     enum Progress {
         /// It takes more.
@@ -21,6 +24,11 @@ interface UpstreamLoad {
         REFUSED,
         /// This node can't take it, and will hardly take the next one.
         FAILED
+    }
+
+    /// One that is loaded aside, whatever the settings say.
+    static UpstreamLoad beside(SnapshotLoads loads, CopyTarget target, SnapshotFraming framing) {
+        return new UpstreamMemoryLoad(loads, target, true, UpstreamLoads.expectedBytes(framing));
     }
 
     /// Whether bytes should be offered now.

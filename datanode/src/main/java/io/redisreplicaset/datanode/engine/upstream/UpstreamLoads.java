@@ -61,8 +61,7 @@ public final class UpstreamLoads {
     /// @param id the history that it is said to be of; empty where the upstream is too old to have one
     UpstreamLoad begin(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
         UpstreamTarget target = new UpstreamTarget(core, lineage, letGoOfReaders, membership, id, offset);
-        long expectedBytes =
-                framing instanceof SnapshotFraming.OfLength(long bytes) ? bytes : SnapshotLoad.Mode.UNKNOWN_SIZE;
+        long expectedBytes = expectedBytes(framing);
         if (membership.isMember()) {
             return new UpstreamMemberLoad(facts -> forMember(facts, target, expectedBytes));
         }
@@ -76,6 +75,10 @@ public final class UpstreamLoads {
         boolean wantsNoFile = core.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
                 && core.settings().get(Directives.SAVE).isEmpty();
         return new UpstreamFileLoad(core, loads, target, disk, !wantsNoFile);
+    }
+
+    static long expectedBytes(SnapshotFraming framing) {
+        return framing instanceof SnapshotFraming.OfLength(long bytes) ? bytes : SnapshotLoad.Mode.UNKNOWN_SIZE;
     }
 
     private UpstreamLoad forMember(LoadedFacts facts, UpstreamTarget target, long expectedBytes)

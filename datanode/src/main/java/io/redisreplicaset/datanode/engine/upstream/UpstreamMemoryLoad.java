@@ -7,21 +7,30 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 final class UpstreamMemoryLoad implements UpstreamLoad {
     private final ArrivingBlocks blocks = new ArrivingBlocks();
     private final SnapshotLoad load;
-    private final UpstreamTarget target;
+    private final CopyTarget target;
     private final boolean isAside;
     private boolean hasArrived;
     private String failure = "";
 
     UpstreamMemoryLoad(SnapshotLoads loads, UpstreamTarget target, boolean isAside, long expectedBytes) {
+        this(loads, prepared(target, isAside), isAside, expectedBytes);
+    }
+
+    /// @param target has let its data go already, unless the snapshot is loaded aside
+    UpstreamMemoryLoad(SnapshotLoads loads, CopyTarget target, boolean isAside, long expectedBytes) {
         this.target = target;
         this.isAside = isAside;
+        this.load = loads.load(
+                new SnapshotLoad.Mode(isAside, false, false, expectedBytes), blocks, new SnapshotLoad.Listener() {});
+    }
+
+    private static CopyTarget prepared(UpstreamTarget target, boolean isAside) {
         if (isAside) {
             target.loadsAside();
         } else {
             target.empty();
         }
-        this.load = loads.load(
-                new SnapshotLoad.Mode(isAside, false, false, expectedBytes), blocks, new SnapshotLoad.Listener() {});
+        return target;
     }
 
     @Override

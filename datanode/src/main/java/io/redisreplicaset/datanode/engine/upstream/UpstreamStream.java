@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
 import io.redisreplicaset.datanode.engine.UnappliedCommand;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
@@ -15,9 +14,10 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the upstream's stream to the data, and passes its bytes on, unchanged, into this node's own.
+/// Applies the upstream's stream to the data, and passes its bytes on, unchanged, to the [Intake].
 ///
 /// ```
 ///   a command fails here    member of a set   it does not count, nor anything behind it: #obstacle, and the link ends
@@ -35,7 +35,7 @@ final class UpstreamStream implements StreamReader.Applier {
     private final EngineCore core;
     private final Engine engine;
     private final Client client;
-    private final ReplicationLineage lineage;
+    private final Intake intake;
     private final SetMembership membership;
     private final RespWriter discarded = new RespWriter();
     private final StreamReader reader = new StreamReader();
@@ -62,15 +62,14 @@ final class UpstreamStream implements StreamReader.Applier {
         }
     }
 
-    UpstreamStream(
-            EngineCore core, Engine engine, Client client, ReplicationLineage lineage, SetMembership membership) {
+    UpstreamStream(EngineCore core, Engine engine, Client client, Intake intake, SetMembership membership) {
         this.core = core;
         this.engine = engine;
         this.client = client;
-        this.lineage = lineage;
+        this.intake = intake;
         this.membership = membership;
-        this.isNowhere = lineage.upstreamDatabase() >= core.keyspace().databaseCount();
-        client.database(isNowhere ? 0 : lineage.upstreamDatabase());
+        this.isNowhere = intake.database() >= core.keyspace().databaseCount();
+        client.database(isNowhere ? 0 : intake.database());
     }
 
     Client client() {
@@ -116,7 +115,7 @@ final class UpstreamStream implements StreamReader.Applier {
     public After run(Request request) {
         if (request.count() > 0) {
             noteMarker(request);
-            if (marker != null && !membership.mayContinueWith(marker)) {
+            if (marker != null && !intake.mayContinueWith(marker)) {
                 marker = null;
                 obstacle = new Obstacle(
                         "can't continue its history with the marker of its master", Obstacle.Kind.FOREIGN_MARKER);
@@ -198,21 +197,27 @@ final class UpstreamStream implements StreamReader.Applier {
         if (isOver) {
             return false;
         }
-        core.stream().append(bytes, offset, length);
+        noteApplied();
+        intake.applied(bytes, offset, length);
+        return !isOver;
+    }
+
+    @Override
+    public boolean appliedAlone(byte[] bytes, int offset, int length) {
+        String text = Objects.requireNonNull(marker, "only a marker is told alone");
+        marker = null;
+        if (isOver) {
+            return false;
+        }
+        noteApplied();
+        intake.markerApplied(text, bytes, offset, length);
+        return !isOver;
+    }
+
+    private void noteApplied() {
         if (!isNowhere) {
-            lineage.upstreamDatabase(client.database());
+            intake.database(client.database());
         }
         hasApplied = true;
-        long endOffset = core.stream().offset();
-        membership.applied(endOffset);
-        String text = marker;
-        if (text != null) {
-            marker = null;
-            if (!membership.markerApplied(text, endOffset)) {
-                // It was asked before the marker ran, and said yes.
-                throw new IllegalStateException("the marker of an accepted history was refused: " + text);
-            }
-        }
-        return !isOver;
     }
 }

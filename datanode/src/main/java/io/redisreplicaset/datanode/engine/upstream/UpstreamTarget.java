@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 
 /// What a snapshot from the upstream takes the place of: the data, its history, and the replicas that read it.
-final class UpstreamTarget {
+final class UpstreamTarget implements CopyTarget {
     /// How long clients wait for a small snapshot before they hear LOADING after all: the disk may stand still.
     private static final long BRIEF_NANOS = 2_000_000_000;
 
@@ -63,22 +63,20 @@ final class UpstreamTarget {
         isEmptied = true;
     }
 
-    /// Why the snapshot may not take the place of the data; empty where it may.
-    ///
-    /// @param marker that of the snapshot
-    String refusal(Optional<String> marker) {
+    @Override
+    public String refusal(Optional<String> marker) {
         return membership.mayReplaceDataBy(marker, offset)
                 ? ""
                 : "it is of another set, or behind the data that this node holds already";
     }
 
-    /// The old data is about to be swapped for the new: its readers can't go on.
-    void makeWay() {
+    @Override
+    public void makeWay() {
         letGoOfReaders.run();
     }
 
-    /// The data is the snapshot's now.
-    void filled(LoadedFacts facts) {
+    @Override
+    public void filled(LoadedFacts facts) {
         show();
         core.awaitsCopy(false);
         core.journal().awaitsCopy(false);
@@ -99,7 +97,8 @@ final class UpstreamTarget {
 
     /// The snapshot came to nothing. Whoever has nothing else is empty then, and a member says so: a part of a
     /// copy is no data.
-    void failed() {
+    @Override
+    public void failed() {
         show();
         if (isEmptied) {
             core.dropData();

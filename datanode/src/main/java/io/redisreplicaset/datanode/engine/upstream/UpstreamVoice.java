@@ -82,10 +82,9 @@ final class UpstreamVoice {
     /// Acks the offset; to a member of the set also in its own way, which says what history that offset is of.
     ///
     /// @param probe of a node that looks for a cycle; empty for none
-    void ack(UpstreamConnection to, long offset, boolean isMember, String probe) {
+    void ack(UpstreamConnection to, long offset, long syncedOffset, boolean isMember, String probe) {
         isAckWanted = false;
         writer.clear();
-        long syncedOffset = core.journal().file().syncedOffset();
         writer.array((syncedOffset < 0 ? 3 : 5) + (probe.isEmpty() ? 0 : 2));
         writer.bulk("REPLCONF");
         writer.bulk("ACK");

@@ -11,6 +11,7 @@
 /// |---|---|
 /// | [UpstreamFollower] | the entrance: follows an upstream or nobody |
 /// | [UpstreamConnection] | the connection, or the attempt at one |
+/// | [Intake], [ReplicaIntake] | what becomes of all that comes; of that of a replica |
 /// | [UpstreamInbox] | bytes that cannot be taken yet |
 /// | [UpstreamVoice] | what this node says to its upstream |
 /// | [UpstreamStream] | applies the stream, and passes its bytes on |
@@ -20,7 +21,7 @@
 /// | [UpstreamMemberLoad] | one for a member of a set: its first bytes decide on its way |
 /// | [UpstreamMemoryLoad], [ArrivingBlocks] | one that is loaded while it arrives |
 /// | [UpstreamFileLoad] | one that goes to a file first |
-/// | [UpstreamTarget] | what the snapshot takes the place of |
+/// | [CopyTarget], [UpstreamTarget] | what the snapshot takes the place of; that of a replica |
 /// | [LinkReport] | what this node tells of the link |
 @NullMarked
 package io.redisreplicaset.datanode.engine.upstream;

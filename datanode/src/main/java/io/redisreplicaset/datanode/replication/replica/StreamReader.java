@@ -33,6 +33,11 @@ public final class StreamReader {
         ///
         /// @return whether to go on; if not, the link is gone
         boolean applied(byte[] bytes, int offset, int length);
+
+        /// The same for the one request that was answered with [After#WHOLE_TELL_NOW]; all before it is told.
+        default boolean appliedAlone(byte[] bytes, int offset, int length) {
+            return applied(bytes, offset, length);
+        }
     }
 
     /// How the stream stands behind a request.
@@ -156,6 +161,7 @@ public final class StreamReader {
             if (runEnd >= lookedAt) {
                 lookedAt = applier.look(buffer, runEnd, to);
             }
+            int start = runEnd;
             runEnd += parser.consumed();
             After after = applier.run(parser.request());
             if (after == After.STOP) {
@@ -169,7 +175,8 @@ public final class StreamReader {
                 whole = runEnd;
             }
             if (after == After.WHOLE_TELL_NOW) {
-                if (!tell(applier, buffer, toldTo, whole - toldTo)) {
+                boolean goesOn = start == toldTo || tell(applier, buffer, toldTo, start - toldTo);
+                if (!goesOn || !applier.appliedAlone(buffer, start, whole - start)) {
                     reset();
                     return -1;
                 }

@@ -46,7 +46,8 @@ final class MemberStatusTest {
                 MEMBER,
                 new EngineUnderTest().core,
                 replication,
-                new DiskReport(true, "", false, false, 100, new MetaStore.Space(1000, 145)));
+                new DiskReport(true, "", false, false, 100, new MetaStore.Space(1000, 145)),
+                Optional.empty());
         return new String(reply.toBytes(), StandardCharsets.UTF_8).replace("\r", "");
     }
 

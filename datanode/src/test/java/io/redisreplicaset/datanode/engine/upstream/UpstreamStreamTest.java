@@ -9,8 +9,11 @@ import io.redisreplicaset.datanode.engine.FakeConnection;
 import io.redisreplicaset.datanode.engine.MembershipUnderTest;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamStream.Obstacle;
 import io.redisreplicaset.datanode.membership.HistoryMarker;
+import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +52,10 @@ final class UpstreamStreamTest {
         node.surroundings.isReplica = true;
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), node.clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
-        return new UpstreamStream(node.core, node.engine, upstream, lineage, membership);
+        SnapshotDisk disk = new SnapshotDisk(new DiskInTurns(), Runnable::run, 1);
+        var loads = new UpstreamLoads(node.core, lineage, () -> {}, membership, new SnapshotLoads(node.core), disk);
+        Intake intake = new ReplicaIntake(node.core, lineage, membership, loads, () -> {});
+        return new UpstreamStream(node.core, node.engine, upstream, intake, membership);
     }
 
     private void take(String... lines) {

@@ -110,7 +110,10 @@ final class StreamReaderTest {
         node.tellsAt = "MARKER";
         take(requests("SET", "MARKER", "DEL"));
         assertThat(node.appliedUpTo)
-                .containsExactly(requests("SET", "MARKER").length, requests("SET", "MARKER", "DEL").length);
+                .containsExactly(
+                        requests("SET").length,
+                        requests("SET", "MARKER").length,
+                        requests("SET", "MARKER", "DEL").length);
     }
 
     @Test

@@ -1,0 +1,109 @@
+package io.redisreplicaset.datanode.engine.source;
+
+import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Invocation;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.login.SetPassword;
+import io.redisreplicaset.datanode.membership.Effect;
+import io.redisreplicaset.datanode.membership.Outcome;
+import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+
+/// `REPLICASET SOURCE setId epoch …` and `REPLICASET YIELD`. See `config/docs/node-protocol.md`.
+public final class SourceCommand {
+    private static final int VERB = 4;
+    private static final int ARGUMENT = 5;
+
+    private final EngineCore core;
+    private final SourcePorts.Member member;
+    private final Importer importer;
+    private final SetPassword password;
+
+    public SourceCommand(EngineCore core, SourcePorts.Member member, Importer importer, SetPassword password) {
+        this.core = core;
+        this.member = member;
+        this.importer = importer;
+        this.password = password;
+    }
+
+    /// @throws ErrorReply it was refused, and nothing has changed
+    public void run(Invocation in, long epoch) {
+        SourceSide side = member.side();
+        side.refusal(in.text(2), epoch).ifPresent(this::settle);
+        String verb = Ascii.lowerCase(in.text(VERB));
+        boolean hasArgument = in.count() > ARGUMENT;
+        if (hasArgument != Set.of("replace", "link", "cutover", "force").contains(verb)) {
+            throw ErrorReply.syntax();
+        }
+        switch (verb) {
+            case "begin" -> change(side.begin(core.holdsData(), false));
+            case "replace" -> {
+                requireName(in);
+                change(side.begin(core.holdsData(), true));
+            }
+            case "end" -> change(side.end());
+            case "link" -> link(in);
+            case "unlink" -> importer.unlink();
+            case "cutover" -> cutOver(Ascii.lowerCase(in.text(ARGUMENT)));
+            case "force" -> {
+                requireName(in);
+                importer.force();
+            }
+            default -> throw ErrorReply.syntax();
+        }
+    }
+
+    /// For the master of a set that follows this one.
+    public void yieldWrites() {
+        settle(member.side().yieldWrites());
+    }
+
+    private void change(Outcome outcome) {
+        if (outcome instanceof Outcome.Accepted(List<Effect> effects) && !effects.isEmpty()) {
+            importer.beginAnew();
+        }
+        settle(outcome);
+    }
+
+    private void settle(Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Accepted(List<Effect> effects) -> member.carryOut(effects);
+            case Outcome.Refused(String error) -> throw new ErrorReply(error);
+        }
+    }
+
+    /// A person's word is about the data that this person has seen, and is good for no later ones.
+    private void requireName(Invocation in) {
+        if (!in.text(ARGUMENT).equals(importer.dataName())) {
+            throw new ErrorReply("OTHERDATA wanted " + importer.dataName() + ", got '" + in.text(ARGUMENT) + "'");
+        }
+    }
+
+    private void link(Invocation in) {
+        in.secret(ARGUMENT);
+        // With its certificates it is larger than a text argument may be.
+        String text = password.unseal(new String(in.bytes(ARGUMENT), StandardCharsets.US_ASCII))
+                .orElseThrow(() -> new ErrorReply("ERR the access is not sealed with the password of this node"));
+        try {
+            importer.link(SourceAccess.parse(text));
+        } catch (IllegalArgumentException unfit) {
+            throw new ErrorReply("BADSOURCE " + unfit.getMessage());
+        }
+    }
+
+    private void cutOver(String how) {
+        switch (how) {
+            case "safe", "unfenced" -> {
+                if (!importer.cutOver(how.equals("safe"))) {
+                    throw new ErrorReply("NOSOURCE This node has no link to a source");
+                }
+            }
+            case "cancel" -> importer.cancelCutover();
+            default -> throw new ErrorReply("ERR cutover: wanted safe, unfenced or cancel, got '" + how + "'");
+        }
+    }
+}

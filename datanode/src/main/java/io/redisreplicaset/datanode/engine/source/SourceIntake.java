@@ -1,0 +1,222 @@
+package io.redisreplicaset.datanode.engine.source;
+
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.HistoryPlace;
+import io.redisreplicaset.datanode.engine.snapshot.LoadedFacts;
+import io.redisreplicaset.datanode.engine.upstream.CopyTarget;
+import io.redisreplicaset.datanode.engine.upstream.Intake;
+import io.redisreplicaset.datanode.engine.upstream.UpstreamLoad;
+import io.redisreplicaset.datanode.membership.SourcePosition;
+import io.redisreplicaset.datanode.membership.SourceSide;
+import io.redisreplicaset.datanode.replication.PsyncRequest;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.replication.SnapshotFraming;
+import io.redisreplicaset.datanode.replication.replica.Introduction;
+import io.redisreplicaset.datanode.source.CopyRule;
+import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.source.SourceInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Puts what the source sends into the history of the set, for one mastership.
+///
+/// The stream goes in as it is, so replicas, the append-only file and quorums treat it like any write. A copy is loaded
+/// beside the data and swapped in whole; the history then gets another name and goes on at a later offset, so that the
+/// replicas copy it in turn, and those that have done so win an election.
+final class SourceIntake implements Intake {
+    private final EngineCore core;
+    private final SourcePorts ports;
+    private final SourcePorts.Member member;
+    private final SourceAccess access;
+    private final Supplier<Optional<SourceInfo>> info;
+    private final long epoch;
+    private String warning = "";
+    private Optional<Refusal> refusal = Optional.empty();
+
+    /// A copy that was not taken. The source is not asked for another one, which would cost it as much.
+    ///
+    /// @param isDiverged it may lack what the set holds
+    record Refusal(String why, boolean isDiverged) {}
+
+    /// @param info the latest word of the source
+    SourceIntake(
+            EngineCore core,
+            SourcePorts ports,
+            SourcePorts.Member member,
+            SourceAccess access,
+            Supplier<Optional<SourceInfo>> info) {
+        this.core = core;
+        this.ports = ports;
+        this.member = member;
+        this.access = access;
+        this.info = info;
+        this.epoch = member.side().masterEpoch();
+    }
+
+    /// Whether the mastership that this was made for lasts, and still has a source.
+    boolean isCurrent() {
+        SourceSide side = member.side();
+        return side.masterEpoch() == epoch && side.mayLink();
+    }
+
+    String warning() {
+        return warning;
+    }
+
+    Optional<Refusal> refusal() {
+        return refusal;
+    }
+
+    void forgetRefusal() {
+        refusal = Optional.empty();
+    }
+
+    /// With the port 0: no Sentinel of the source can reach this node, and so none takes it for a candidate.
+    @Override
+    public Introduction introduction(Introduction usual) {
+        return new Introduction(access.user(), access.password(), 0, "", Optional.empty(), false, List.of());
+    }
+
+    @Override
+    public PsyncRequest request() {
+        SourceSide side = member.side();
+        return side.position()
+                .filter(_ -> side.isRelaying())
+                .<PsyncRequest>map(held -> new PsyncRequest.Continue(held.id(), held.offset() + 1))
+                .orElseGet(PsyncRequest.Everything::new);
+    }
+
+    @Override
+    public boolean isAuthor() {
+        return false;
+    }
+
+    @Override
+    public long offset() {
+        return member.side().position().map(SourcePosition::offset).orElse(0L);
+    }
+
+    @Override
+    public long syncedOffset() {
+        return -1;
+    }
+
+    @Override
+    public void warned(String line) {
+        warning = line.replace("MASTER", "the source").replace("master", "source");
+    }
+
+    // ------------------------------------------------------------------ a copy
+
+    @Override
+    public Optional<String> refusalOfCopy(Optional<ReplicationId> id, long offset) {
+        Optional<SourcePosition> held = member.side().position();
+        if (id.isEmpty() || offset < 0) {
+            refusal = Optional.of(new Refusal("the source refuses PSYNC, as many managed services do", false));
+        } else if (id.get().equals(ports.lineage().history().id())) {
+            refusal = Optional.of(new Refusal("the source is this set itself, or a replica of it", false));
+        } else if (!CopyRule.allows(held, core.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
+            refusal = Optional.of(new Refusal(
+                    "the source may lack what this set holds: it offers " + new SourcePosition(id.get(), offset)
+                            + ", and the set holds " + held.orElseThrow(),
+                    true));
+        }
+        return refusal.map(Refusal::why);
+    }
+
+    @Override
+    public UpstreamLoad copy(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
+        core.log().notice("A copy of the source " + access + " is loaded beside the data");
+        return UpstreamLoad.beside(ports.loads(), new Copy(new SourcePosition(id.orElseThrow(), offset)), framing);
+    }
+
+    private final class Copy implements CopyTarget {
+        private final SourcePosition position;
+
+        Copy(SourcePosition position) {
+            this.position = position;
+        }
+
+        /// The marker of another set means nothing here.
+        @Override
+        public String refusal(Optional<String> marker) {
+            return isCurrent() ? "" : "this node is no longer the master that asked for it";
+        }
+
+        @Override
+        public void makeWay() {
+            ports.letGoOfReaders().run();
+        }
+
+        @Override
+        public void filled(LoadedFacts facts) {
+            ports.lineage().renew();
+            database(facts.place().map(HistoryPlace::streamDatabase).orElse(0));
+            member.carryOut(member.side().reached(position));
+        }
+
+        @Override
+        public void failed() {
+            boolean isGivenUp = isCurrent() && member.side().position().isEmpty();
+            if (isGivenUp && ports.loads().lastLackedMemory() && core.holdsData()) {
+                core.log().warning("There is no room for the copy beside the data that were given up: they go first");
+                ports.letGoOfReaders().run();
+                core.dropData();
+                ports.lineage().renew();
+                member.carryOut(member.side().emptied());
+            }
+        }
+    }
+
+    // ------------------------------------------------------------------ the stream
+
+    @Override
+    public void resumed(Optional<ReplicationId> id) {
+        if (id.isPresent() && isCurrent()) {
+            member.carryOut(member.side().reached(new SourcePosition(id.get(), offset())));
+        }
+    }
+
+    @Override
+    public boolean holdsStream() {
+        return !isCurrent() || member.side().isPaused();
+    }
+
+    @Override
+    public int database() {
+        return ports.lineage().upstreamDatabase();
+    }
+
+    @Override
+    public void database(int index) {
+        ports.lineage().upstreamDatabase(index);
+    }
+
+    @Override
+    public boolean mayContinueWith(String marker) {
+        return true;
+    }
+
+    @Override
+    public void applied(byte[] bytes, int offset, int length) {
+        core.stream().append(bytes, offset, length);
+    }
+
+    /// The epochs of another set, or a forgery, must not reach the replicas: a marker of this set stands in its place.
+    @Override
+    public void markerApplied(String marker, byte[] bytes, int offset, int length) {
+        SourcePosition before = member.side().position().orElseThrow();
+        member.carryOut(member.side().reached(new SourcePosition(before.id(), before.offset() + length)));
+    }
+
+    @Override
+    public void failed(boolean isHalfApplied) {
+        if (isHalfApplied) {
+            // No stream tells what the data are now, so the replicas copy them as they are.
+            ports.letGoOfReaders().run();
+            ports.lineage().renew();
+        }
+        member.carryOut(member.side().torn());
+    }
+}

@@ -1,0 +1,174 @@
+package io.redisreplicaset.datanode.engine.source;
+
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
+import io.redisreplicaset.datanode.resp.ReplyParser;
+import io.redisreplicaset.datanode.resp.RespProtocolException;
+import io.redisreplicaset.datanode.resp.RespValue;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.source.SourceInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The connection on which the source is asked and told things, beside that of its stream. One exchange at a time: some
+/// commands, and behind them the question where its history ends. It connects again whenever it is lost.
+final class SourceLine {
+    private static final long PATIENCE_NANOS = 5_000_000_000L;
+    private static final long RETRY_NANOS = 500_000_000;
+    private static final int MOST_REPLY_BYTES = 256 * 1024;
+
+    /// One section a command: Redis takes several only since 7.0. It knows nothing of the first, and says nothing.
+    private static final List<List<String>> INFO =
+            List.of(List.of("INFO", "replicaset"), List.of("INFO", "replication"));
+
+    interface Listener {
+        /// @param refusal the first error to the commands; empty for none
+        void answered(Optional<String> refusal, SourceInfo info);
+
+        void lost(String why);
+    }
+
+    private final EngineCore core;
+    private final SourceAccess access;
+    private final UpstreamConnection.Connector connector;
+    private final Listener listener;
+    private @Nullable Attempt attempt;
+    private long retryAtNanos;
+
+    SourceLine(EngineCore core, SourceAccess access, UpstreamConnection.Connector connector, Listener listener) {
+        this.core = core;
+        this.access = access;
+        this.connector = connector;
+        this.listener = listener;
+        this.retryAtNanos = core.clock().nanos();
+    }
+
+    /// Connects, or gives up what has taken too long.
+    void keep(long nowNanos) {
+        Attempt present = attempt;
+        if (present == null && nowNanos - retryAtNanos >= 0) {
+            attempt = new Attempt();
+        } else if (present != null && !isFree() && nowNanos - present.sinceNanos > PATIENCE_NANOS) {
+            lose(access + " does not answer");
+        }
+    }
+
+    boolean isFree() {
+        Attempt present = attempt;
+        return present != null && present.isOpen && present.awaited == 0;
+    }
+
+    /// Only while it [#isFree].
+    void ask(List<List<String>> commands) {
+        Objects.requireNonNull(attempt).send(commands);
+    }
+
+    void close() {
+        Attempt present = attempt;
+        attempt = null;
+        if (present != null) {
+            present.connection.abandon();
+        }
+    }
+
+    private void lose(String why) {
+        close();
+        retryAtNanos = core.clock().nanos() + RETRY_NANOS;
+        listener.lost(why);
+    }
+
+    /// One connection. It hears nothing once it is abandoned.
+    private final class Attempt implements UpstreamConnection.Listener {
+        private final UpstreamConnection connection = connector.connect(access.host(), access.port(), this);
+        private final ReplyParser parser = new ReplyParser(MOST_REPLY_BYTES);
+        private final List<RespValue> replies = new ArrayList<>();
+        private long sinceNanos = core.clock().nanos();
+        private int awaited;
+        private boolean isOpen;
+        private boolean isLoggedIn;
+
+        @Override
+        public void opened() {
+            isOpen = true;
+            send(access.login().stream().toList());
+        }
+
+        void send(List<List<String>> commands) {
+            RespWriter writer = new RespWriter(256);
+            for (List<String> words :
+                    Stream.concat(commands.stream(), INFO.stream()).toList()) {
+                writer.array(words.size());
+                words.forEach(writer::bulk);
+                awaited++;
+            }
+            sinceNanos = core.clock().nanos();
+            connection.send(writer.buffer(), 0, writer.length());
+        }
+
+        @Override
+        public void received(byte[] bytes, int from, int to) {
+            try {
+                parser.feed(bytes, from, to - from);
+                for (RespValue reply = parser.next(); reply != null; reply = parser.next()) {
+                    replies.add(reply);
+                }
+            } catch (RespProtocolException strange) {
+                lose(access + " does not answer as a Redis does: " + strange.getMessage());
+                return;
+            }
+            if (replies.size() > awaited) {
+                lose(access + " says what nobody has asked for");
+            } else if (replies.size() == awaited && awaited > 0) {
+                settle();
+            }
+        }
+
+        private void settle() {
+            Optional<String> refusal = firstError();
+            boolean isRefused = replies.getLast() instanceof RespValue.Failure || (!isLoggedIn && isLoginRefused());
+            if (isRefused) {
+                lose(access + " answers " + refusal.orElseThrow());
+                return;
+            }
+            SourceInfo info;
+            try {
+                info = SourceInfo.parse(replies.get(awaited - 2).asText() + "\n"
+                        + replies.getLast().asText());
+            } catch (IllegalArgumentException useless) {
+                lose(access + ": " + useless.getMessage());
+                return;
+            }
+            isLoggedIn = true;
+            replies.clear();
+            awaited = 0;
+            listener.answered(refusal, info);
+        }
+
+        private boolean isLoginRefused() {
+            return replies.getFirst() instanceof RespValue.Failure;
+        }
+
+        private Optional<String> firstError() {
+            return replies.stream()
+                    .filter(RespValue.Failure.class::isInstance)
+                    .map(RespValue::asText)
+                    .findFirst();
+        }
+
+        @Override
+        public void failed(String why) {
+            lose(access + " can't be reached: " + why);
+        }
+
+        @Override
+        public void closed() {
+            String hint = isLoggedIn ? "" : " at once: does it ask for TLS, or for a certificate?";
+            lose(access + firstError().map(error -> " answers " + error).orElse(" has closed the connection" + hint));
+        }
+    }
+}

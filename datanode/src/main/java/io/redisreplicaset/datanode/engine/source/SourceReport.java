@@ -1,0 +1,60 @@
+package io.redisreplicaset.datanode.engine.source;
+
+import io.redisreplicaset.datanode.engine.InfoReport;
+import io.redisreplicaset.datanode.membership.SourceStage;
+import io.redisreplicaset.datanode.resp.RespWriter;
+
+/// What a master tells of its set's source: the fields `source…` and `cutover…` of `config/docs/node-protocol.md`.
+///
+/// @param token of the access that it was given; empty for none
+/// @param cutover the stage of the attempt in lower case, or `none`
+public record SourceReport(
+        SourceStage stage, boolean isSettled, String token, Link link, String cutover, String cutoverNote) {
+    /// As many as [#write] writes.
+    public static final int FIELDS = 9;
+
+    /// A source may say anything, and it is passed on to people.
+    private static final int MOST_ERROR_CHARS = 400;
+
+    /// @param state `none`, `down`, `sync`, `up` or `diverged`
+    /// @param error empty where nothing is amiss
+    public record Link(String state, String error, long lagBytes, long lagMillis) {
+        static final Link NONE = new Link("none", "", 0, 0);
+
+        /// A copy or the stream is coming.
+        public boolean isWell() {
+            return error.isEmpty() && (state.equals("up") || state.equals("sync"));
+        }
+    }
+
+    public void write(RespWriter reply) {
+        text(reply, "sourceStage", stage.word());
+        whole(reply, "sourceSettled", isSettled ? 1 : 0);
+        text(reply, "sourceToken", token);
+        text(reply, "sourceLink", link.state());
+        text(reply, "sourceError", link.error());
+        whole(reply, "sourceLagBytes", link.lagBytes());
+        whole(reply, "sourceLagMs", link.lagMillis());
+        text(reply, "cutover", cutover);
+        text(reply, "cutoverNote", cutoverNote);
+    }
+
+    /// Lines for INFO, section `replicaset`. A set that follows this one reads the first two.
+    public void describe(InfoReport.Lines lines) {
+        lines.add("source_stage", stage.word())
+                .add("source_settled", isSettled)
+                .add("source_link", link.state())
+                .add("source_lag_bytes", link.lagBytes())
+                .add("source_lag_ms", link.lagMillis());
+    }
+
+    private static void text(RespWriter reply, String key, String value) {
+        reply.bulk(key);
+        reply.bulk(value.substring(0, Math.min(value.length(), MOST_ERROR_CHARS)));
+    }
+
+    private static void whole(RespWriter reply, String key, long value) {
+        reply.bulk(key);
+        reply.integer(value);
+    }
+}

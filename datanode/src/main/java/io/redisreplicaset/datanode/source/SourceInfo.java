@@ -1,0 +1,53 @@
+package io.redisreplicaset.datanode.source;
+
+import io.redisreplicaset.datanode.membership.SourcePosition;
+import io.redisreplicaset.datanode.membership.SourceStage;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the source says of itself, by `INFO replication` and `INFO replicaset`.
+///
+/// @param end of its history
+/// @param fork the last place that it shares with the history before, if it went on from one
+/// @param isSet it is the node of another set
+/// @param hasYielded that set takes no writes any more, whichever of its nodes becomes master
+public record SourceInfo(
+        boolean isMaster, SourcePosition end, Optional<SourcePosition> fork, boolean isSet, boolean hasYielded) {
+
+    /// @throws IllegalArgumentException it tells of no history that could be followed
+    public static SourceInfo parse(String text) {
+        Map<String, String> fields = new HashMap<>();
+        for (String line : text.lines().toList()) {
+            String[] halves = line.split(":", 2);
+            if (halves.length == 2) {
+                fields.put(halves[0], halves[1]);
+            }
+        }
+        SourcePosition end = position(fields, "master_replid", "master_repl_offset", 0)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "INFO replication: wanted master_replid and master_repl_offset, got an answer without them"));
+        return new SourceInfo(
+                "master".equals(fields.get("role")),
+                end,
+                position(fields, "master_replid2", "second_repl_offset", 1),
+                fields.containsKey("set_id"),
+                SourceStage.YIELDED.word().equals(fields.get("source_stage"))
+                        && "1".equals(fields.get("source_settled")));
+    }
+
+    /// @param beyond how far the field's offset lies behind the place that is meant
+    private static Optional<SourcePosition> position(Map<String, String> fields, String id, String offset, int beyond) {
+        String hex = fields.getOrDefault(id, "");
+        String number = fields.getOrDefault(offset, "");
+        return ReplicationId.isWellFormed(hex) && number.matches("[0-9]{1,18}") && Long.parseLong(number) >= beyond
+                ? Optional.of(new SourcePosition(new ReplicationId(hex), Long.parseLong(number) - beyond))
+                : Optional.empty();
+    }
+
+    /// Whether everything up to that position is a part of the source's history.
+    public boolean includes(SourcePosition held) {
+        return end.includes(held) || fork.filter(last -> last.includes(held)).isPresent();
+    }
+}

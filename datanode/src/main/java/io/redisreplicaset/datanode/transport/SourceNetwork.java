@@ -1,0 +1,90 @@
+package io.redisreplicaset.datanode.transport;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.source.SourcePorts;
+import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
+import io.redisreplicaset.datanode.failure.PlainReason;
+import io.redisreplicaset.datanode.source.SourceAccess;
+import io.redisreplicaset.datanode.tls.SourceTls;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+
+/// Opens connections to the source of a set, with the TLS of that source and never with that of the set.
+public final class SourceNetwork implements SourcePorts.Network {
+    private final OwnerLoop owner;
+    private final Settings settings;
+
+    public SourceNetwork(OwnerLoop owner, Settings settings) {
+        this.owner = owner;
+        this.settings = settings;
+    }
+
+    @Override
+    public UpstreamConnection.Connector to(SourceAccess access) {
+        Optional<SourceTls> tls = access.tls()
+                .map(given -> new SourceTls(given.serverName(), given.authorities(), given.certificate(), given.key()));
+        return (host, port, listener) -> {
+            UpstreamChannel link = new UpstreamChannel(owner, settings, listener, failed -> {
+                Channel channel = owner.newPlainLink();
+                tls.ifPresent(present -> secure(channel, present.engine(port), failed));
+                return channel;
+            });
+            owner.tasks().execute(() -> link.open(host, port));
+            return link;
+        };
+    }
+
+    private static void secure(Channel channel, SSLEngine engine, Consumer<String> failed) {
+        // Signatures are checked beside the owner's thread.
+        channel.pipeline().addFirst(new SslHandler(engine, Thread::startVirtualThread), new Gate(failed));
+    }
+
+    /// The link is open when the handshake is done. Whatever the other side does wrong ends the link, and no more.
+    private static final class Gate extends ChannelInboundHandlerAdapter {
+        private final Consumer<String> failed;
+
+        Gate(Consumer<String> failed) {
+            this.failed = failed;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext ctx) {}
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            if (event instanceof SslHandshakeCompletionEvent handshake) {
+                if (handshake.isSuccess()) {
+                    ctx.fireChannelActive();
+                } else {
+                    failed.accept(PlainReason.of(handshake.cause()));
+                    ChannelActions.close(ctx);
+                }
+            }
+        }
+
+        /// Several records may come out at once, and a link takes no more than one read brings.
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            try {
+                while (bytes.isReadable()) {
+                    ctx.fireChannelRead(bytes.readRetainedSlice(Math.min(bytes.readableBytes(), OwnerLoop.READ_BYTES)));
+                }
+            } finally {
+                bytes.release();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ChannelActions.close(ctx);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.redisreplicaset.datanode.membership;
+
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.ONE;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.SET;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.THREE_VOTERS;
+import static io.redisreplicaset.datanode.membership.NodeUnderTest.error;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class SourceSideTest {
+    private static final SourcePosition COPY = new SourcePosition(new ReplicationId("a".repeat(40)), 5_000);
+
+    private final NodeUnderTest master = NodeUnderTest.quorum().asMasterOf(1);
+    private final SourceSide side = master.node.source();
+
+    @Test
+    void a_set_with_data_begins_only_by_permission() {
+        assertThat(error(side.begin(true, false))).startsWith("HOLDSDATA");
+        assertThat(master.writesAreOpen()).isTrue();
+
+        master.accept(side.begin(true, true));
+        assertThat(master.writesAreOpen()).isFalse();
+        assertThat(master.kindsOfEffects()).startsWith(Effect.DropClients.class);
+    }
+
+    @Test
+    void a_late_order_to_begin_changes_neither_a_set_that_follows_nor_one_that_was_cut_over() {
+        master.carryOut(side.reached(COPY));
+        master.accept(side.begin(true, false));
+        assertThat(side.stage()).contains(SourceStage.FOLLOWING);
+
+        master.carryOut(side.cutOver());
+        assertThat(error(side.begin(false, false))).startsWith("HOLDSDATA");
+        assertThat(master.writesAreOpen()).isTrue();
+    }
+
+    @Test
+    void a_master_that_follows_refuses_writes_and_is_still_where_clients_belong() {
+        master.carryOut(side.reached(COPY));
+
+        assertThat(master.node.writeVerdict(master.now)).isInstanceOf(WriteVerdict.Refuse.class);
+        assertThat(master.node.masterRoute(master.now)).isEqualTo(new MasterRoute.Here());
+        assertThat(error(side.end())).contains("only a cut-over");
+        assertThat(error(side.yieldWrites())).contains("follows a source itself");
+    }
+
+    @Test
+    void the_next_master_is_read_only_too_and_knows_its_place_in_the_source() {
+        NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(1);
+        var mark = new SourceMark(SourceStage.FOLLOWING, Optional.of(COPY), 300);
+        String text = new HistoryMarker(SET, 1, THREE_VOTERS, 2, 1, Optional.of(mark)).render();
+        RespWriter wire = new RespWriter();
+        wire.request(Ascii.bytes("PUBLISH"), Ascii.bytes(HistoryMarker.CHANNEL), Ascii.bytes(text));
+        replica.carryOut(replica.node.replica().markerApplied(HistoryMarker.parse(text), 300 + wire.length()));
+        replica.offset = 300L + wire.length() + 77;
+        replica.carryOut(replica.node.replica().applied(replica.offset));
+
+        replica.asMasterOf(2);
+
+        assertThat(replica.writesAreOpen()).isFalse();
+        assertThat(replica.node.marker().flatMap(HistoryMarker::source).flatMap(SourceMark::position))
+                .contains(new SourcePosition(COPY.id(), 5_077));
+    }
+
+    @Test
+    void a_yield_is_settled_when_a_quorum_has_it_and_holds_up_no_reply_before_it() {
+        master.write();
+        long written = master.offset;
+        master.accept(side.yieldWrites());
+
+        master.carryOut(master.node.acked(ONE, 1, written));
+        assertThat(master.node.repliesReleasedUpToOffset()).isEqualTo(written);
+        assertThat(side.isSettled()).isFalse();
+
+        master.carryOut(master.node.acked(ONE, 1, master.offset));
+        assertThat(side.isSettled()).isTrue();
+    }
+
+    @Test
+    void no_copy_is_begun_before_the_replicas_have_attached() {
+        master.accept(side.begin(false, false));
+        assertThat(side.mayLink()).isFalse();
+
+        master.carryOut(master.node.acked(ONE, 1, master.offset));
+        assertThat(side.mayLink()).isTrue();
+    }
+
+    @Test
+    void a_fenced_master_takes_no_order_and_has_no_link() {
+        master.carryOut(side.reached(COPY));
+        master.fence(2);
+
+        assertThat(side.refusal(SET, 1)).isPresent();
+        assertThat(side.mayLink()).isFalse();
+    }
+}

@@ -1,0 +1,167 @@
+package io.redisreplicaset.datanode.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.membership.SourcePosition;
+import io.redisreplicaset.datanode.replication.ReplicationId;
+import io.redisreplicaset.datanode.source.Cutover.Stage;
+import io.redisreplicaset.datanode.source.Cutover.Step;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class CutoverTest {
+    private static final ReplicationId ID = new ReplicationId("a".repeat(40));
+    private static final Step WAIT = new Step.Wait();
+    private static final Step OPEN = new Step.Open();
+    private static final Step PROBE = new Step.Ask(List.of());
+    private static final Step PAUSE = new Step.Ask(List.of(Cutover.PAUSE));
+    private static final Step FENCE = new Step.Ask(Cutover.FENCE);
+
+    private Cutover cutover = new Cutover(true, 0);
+    private long now;
+    private boolean isMaster = true;
+    private boolean isSet;
+    private boolean hasYielded;
+
+    private Step holding(long offset) {
+        return holding(offset, offset);
+    }
+
+    private Step holding(long offset, long committed) {
+        return cutover.next(
+                new Cutover.Held(Optional.of(new SourcePosition(ID, offset)), offset, committed), true, now);
+    }
+
+    private void sourceEndsAt(long offset) {
+        cutover.answered(Optional.empty(), info(ID, offset), now);
+    }
+
+    private SourceInfo info(ReplicationId id, long offset) {
+        return new SourceInfo(isMaster, new SourcePosition(id, offset), Optional.empty(), isSet, hasYielded);
+    }
+
+    private void untilPaused() {
+        assertThat(holding(10)).isEqualTo(PROBE);
+        sourceEndsAt(10);
+        assertThat(holding(10)).isEqualTo(PAUSE);
+    }
+
+    private Step untilFenced() {
+        untilPaused();
+        sourceEndsAt(20);
+        return holding(20);
+    }
+
+    @Test
+    void opens_only_with_what_the_source_took_although_it_was_paused() {
+        assertThat(untilFenced()).isEqualTo(FENCE);
+        sourceEndsAt(30);
+
+        assertThat(holding(20)).isEqualTo(WAIT);
+        assertThat(holding(30)).isEqualTo(OPEN);
+        assertThat(cutover.lastWords(true)).containsExactly(Cutover.UNPAUSE, Cutover.REWRITE);
+    }
+
+    @Test
+    void what_the_master_holds_alone_is_not_enough() {
+        untilFenced();
+        sourceEndsAt(30);
+
+        assertThat(holding(30, 29)).isEqualTo(WAIT);
+        assertThat(holding(44, 30)).isEqualTo(OPEN);
+    }
+
+    @Test
+    void the_same_offset_of_another_history_is_not_enough() {
+        untilFenced();
+        cutover.answered(Optional.empty(), info(new ReplicationId("b".repeat(40)), 0), now);
+
+        assertThat(holding(20)).isEqualTo(WAIT);
+    }
+
+    @Test
+    void holds_no_write_while_the_set_is_slow_to_catch_up() {
+        holding(10);
+        sourceEndsAt(20);
+        now += Cutover.REHEARSAL_NANOS + 1;
+
+        assertThat(holding(20)).isEqualTo(PROBE);
+        assertThat(cutover.lastWords(false)).isEmpty();
+    }
+
+    @Test
+    void lets_the_writes_go_on_where_the_last_ones_do_not_arrive() {
+        untilPaused();
+        sourceEndsAt(20);
+        now += Cutover.HOLD_NANOS + 1;
+
+        assertThat(holding(19)).isEqualTo(WAIT);
+        assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
+        assertThat(cutover.lastWords(false)).containsExactly(Cutover.UNPAUSE);
+    }
+
+    @Test
+    void goes_on_without_a_pause_but_not_without_a_fence() {
+        untilPaused();
+        cutover.answered(Optional.of("ERR syntax error"), info(ID, 20), now);
+        assertThat(holding(20)).isEqualTo(FENCE);
+
+        cutover.answered(Optional.of("ERR unknown command"), info(ID, 20), now);
+        assertThat(holding(20)).isEqualTo(WAIT);
+        assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
+    }
+
+    @Test
+    void a_fence_without_an_answer_may_stand_and_is_sent_again_however_long_it_takes() {
+        untilFenced();
+        cutover.lost("the link is cut", now);
+        now += 100 * Cutover.HOLD_NANOS;
+
+        assertThat(holding(20)).isEqualTo(FENCE);
+        sourceEndsAt(20);
+        assertThat(holding(20)).isEqualTo(OPEN);
+    }
+
+    @Test
+    void the_answer_to_a_login_is_not_taken_for_that_to_the_fence() {
+        untilFenced();
+        cutover.lost("the link is cut", now);
+        sourceEndsAt(20);
+
+        assertThat(holding(20)).isEqualTo(WAIT);
+    }
+
+    @Test
+    void nothing_is_taken_over_from_a_replica() {
+        isMaster = false;
+        holding(10);
+        sourceEndsAt(10);
+
+        assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
+    }
+
+    @Test
+    void another_set_is_closed_only_when_its_next_master_will_know_it() {
+        isSet = true;
+        assertThat(untilFenced()).isEqualTo(new Step.Ask(Cutover.FENCE_OF_A_SET));
+        sourceEndsAt(20);
+        now += Cutover.RETRY_NANOS;
+        assertThat(holding(20)).isEqualTo(new Step.Ask(Cutover.FENCE_OF_A_SET));
+
+        hasYielded = true;
+        sourceEndsAt(20);
+        assertThat(holding(20)).isEqualTo(OPEN);
+    }
+
+    @Test
+    void without_a_fence_it_catches_up_and_tells_the_source_nothing() {
+        cutover = new Cutover(false, 0);
+        assertThat(holding(10)).isEqualTo(PROBE);
+        sourceEndsAt(20);
+
+        assertThat(holding(10)).isEqualTo(WAIT);
+        assertThat(holding(20)).isEqualTo(OPEN);
+        assertThat(cutover.lastWords(true)).isEmpty();
+    }
+}

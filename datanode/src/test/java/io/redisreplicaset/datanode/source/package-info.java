@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.datanode.source;
+
+import org.jspecify.annotations.NullMarked;
