@@ -52,6 +52,14 @@ spec:
       name: LAST-FAILOVER
       priority: 1
       type: date
+    - jsonPath: .status.source.state
+      name: SOURCE
+      priority: 1
+      type: string
+    - jsonPath: .status.source.lagSeconds
+      name: SOURCE-LAG
+      priority: 1
+      type: integer
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -1028,6 +1036,71 @@ spec:
                 - fieldPath: .annotations
                   message: "every key has the syntax of an annotation's, and none belongs to the operator"
                   rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+              source:
+                description: "A Redis, a Valkey or another set that this one follows, read-only, until the annotation redisreplicaset.io/cutover. A set that holds data keeps them until a person gives them up."
+                properties:
+                  host:
+                    description: "Name or address of the source's master, without a port. The nodes connect to it, the operator does not."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                    type: string
+                  port:
+                    default: 6379
+                    description: Its port.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  secretRef:
+                    description: "A Secret of the same namespace that holds the password. Default: no login."
+                    properties:
+                      key:
+                        default: password
+                        description: Key of the Secret whose value is the password.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  tls:
+                    description: "TLS to the source; {} is enough for a certificate of a public CA."
+                    properties:
+                      caSecretName:
+                        description: "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs that the node's Java knows."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      secretName:
+                        description: "A Secret with tls.crt and tls.key, for a source that asks clients for a certificate."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      serverName:
+                        description: "The name that the source's certificate must have. Default: host."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                        type: string
+                    type: object
+                  username:
+                    description: "The ACL user to log in as. Default: the user `default`."
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                required:
+                - host
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .username
+                  message: "needs secretRef, the Secret of its password"
+                  rule: '!has(self.username) || has(self.secretRef)'
               terminationGracePeriodSeconds:
                 default: 30
                 description: How long a node that is told to stop may take to hand over mastership and to save its data.
@@ -1366,6 +1439,7 @@ spec:
                       - QuorumMet
                       - Ready
                       - ReplicationHealthy
+                      - SourceLinked
                       - StorageReady
                       - TlsReady
                       type: string
@@ -1689,6 +1763,32 @@ spec:
                 description: "Label selector of the pods, for the scale subresource."
                 maxLength: 512
                 type: string
+              source:
+                description: "How the set stands to spec.source, or to another set that has taken its writes over."
+                properties:
+                  dataName:
+                    description: "What the annotations replace-data and cutover=force: call the data that the set holds now. It changes with the master, and with each copy."
+                    maxLength: 40
+                    type: string
+                  lagSeconds:
+                    description: "At least so many seconds of the source's writes may be missing, in coarse steps. The metrics of the master are exact."
+                    format: int64
+                    type: integer
+                  state:
+                    description: One word for it; the condition SourceLinked has the sentence.
+                    enum:
+                    - Connecting
+                    - Copying
+                    - CutOver
+                    - CuttingOver
+                    - Detached
+                    - Diverged
+                    - Failing
+                    - Following
+                    - HoldsData
+                    - Yielded
+                    type: string
+                type: object
               targetedEpoch:
                 description: "The highest epoch for which a target was chosen: no later one has had a master."
                 format: int64

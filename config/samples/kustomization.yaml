@@ -5,6 +5,7 @@ resources:
   - quorum.yaml
   - users.yaml
   - tls.yaml
+  - import.yaml
   - chain.yaml
   - tree.yaml
   - exposed.yaml

@@ -104,3 +104,7 @@
 - {case: an unknown way to ask for client certificates, field: spec.tls.clientAuth, spec: {tls: {secretName: a, clientAuth: Always}}}
 - {case: a name for the certificate that is none, field: spec.tls.dnsNames, spec: {tls: {dnsNames: ["a b"]}}}
 - {case: names for a certificate of the user, field: spec.tls.dnsNames, spec: {tls: {secretName: a, dnsNames: [b]}}}
+- {case: a source without a host, field: spec.source.host, spec: {source: {port: 6379}}}
+- {case: a source with its port in the host, field: spec.source.host, spec: {source: {host: "old:6379"}}}
+- {case: a source on no port, field: spec.source.port, spec: {source: {host: old, port: 0}}}
+- {case: a user of the source without a password, field: spec.source.username, spec: {source: {host: old, username: importer}}}

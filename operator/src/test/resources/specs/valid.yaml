@@ -75,3 +75,7 @@
   spec: {tls: {secretName: cache-tls, clientAuth: Required}}
 - case: TLS by the operator's CA, with another one for clients
   spec: {tls: {caSecretName: clients, clientAuth: Optional}}
+- case: a source by its address alone
+  spec: {source: {host: "fd00::7"}}
+- case: a source with a user and TLS
+  spec: {source: {host: old.example.com, port: 6380, username: importer, secretRef: {name: old}, tls: {caSecretName: old-ca, serverName: redis}}}

@@ -31,14 +31,15 @@ final class ArchitectureTest {
             Map.entry("desired", Set.of("api")),
             Map.entry("resource", Set.of("api", "topology", "failover")),
             Map.entry("profile", Set.of("api", "topology")),
+            Map.entry("source", Set.of("api", "topology")),
             Map.entry("tls", Set.of("api", "topology", "desired")),
             Map.entry("node", Set.of()),
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api", "topology")),
             Map.entry("text", Set.of()),
-            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "text")),
+            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "source", "text")),
             Map.entry("page", Set.of("api", "topology")),
-            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
+            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -51,6 +52,7 @@ final class ArchitectureTest {
                             "telemetry",
                             "page",
                             "profile",
+                            "source",
                             "tls",
                             "coordinator")),
             Map.entry(
@@ -66,6 +68,7 @@ final class ArchitectureTest {
                             "text",
                             "page",
                             "profile",
+                            "source",
                             "coordinator")),
             Map.entry(
                     "app",
@@ -84,7 +87,8 @@ final class ArchitectureTest {
                             "plugin",
                             "local")));
 
-    private static final String[] PURE = {"api", "topology", "failover", "resource", "desired", "profile", "tls", "text"
+    private static final String[] PURE = {
+        "api", "topology", "failover", "resource", "desired", "profile", "source", "tls", "text"
     };
 
     private static final JavaClasses OURS = new ClassFileImporter()

@@ -22,6 +22,13 @@ final class AuthRules {
         return rules.problems;
     }
 
+    /// Of a reference to a Secret that stands elsewhere.
+    static List<Problem> problems(String field, AuthSpec.SecretRef secret) {
+        AuthRules rules = new AuthRules();
+        rules.secret(field, secret);
+        return rules.problems;
+    }
+
     private void auth(AuthSpec auth) {
         if (auth.secretRef() != null) {
             secret("spec.auth.secretRef", auth.secretRef());

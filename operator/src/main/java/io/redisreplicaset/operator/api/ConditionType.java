@@ -35,6 +35,10 @@ public enum ConditionType {
     /// The nodes have the certificate and the TLS mode that are wanted. Only sets with TLS have it.
     @JsonProperty("TlsReady")
     TLS_READY("TlsReady"),
+    /// The set follows its source. Only sets that have to do with one have it.
+    @JsonProperty("SourceLinked")
+    SOURCE_LINKED("SourceLinked"),
+
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),

@@ -58,6 +58,18 @@ public enum Reason {
             Severity.WARNING,
             "A Secret of TLS is missing or unfit; the nodes keep what they have."),
     CERTIFICATE_EXPIRING("CertificateExpiring", Severity.WARNING, "The certificate is in the last sixth of its life."),
+    SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set copies its source, or follows it."),
+    SOURCE_FAILING(
+            "SourceFailing",
+            Severity.WARNING,
+            "The source cannot be followed, as the message says why; it is tried again."),
+    SOURCE_REFUSED(
+            "SourceRefused",
+            Severity.WARNING,
+            "To follow the source, or to leave it, could cost data; a human decides."),
+    CUTOVER_COMPLETED(
+            "CutoverCompleted", Severity.NORMAL, "The writes have moved from a source to the set that followed it."),
+    CUTOVER_FAILED("CutoverFailed", Severity.WARNING, "The cut-over was given up; no write was lost."),
     NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),

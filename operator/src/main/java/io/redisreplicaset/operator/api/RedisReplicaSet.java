@@ -62,6 +62,16 @@ import java.io.Serial;
         jsonPath = ".status.lastFailover.at",
         type = AdditionalPrinterColumn.Type.DATE,
         priority = 1)
+@AdditionalPrinterColumn(
+        name = "SOURCE",
+        jsonPath = ".status.source.state",
+        type = AdditionalPrinterColumn.Type.STRING,
+        priority = 1)
+@AdditionalPrinterColumn(
+        name = "SOURCE-LAG",
+        jsonPath = ".status.source.lagSeconds",
+        type = AdditionalPrinterColumn.Type.INTEGER,
+        priority = 1)
 public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, RedisReplicaSetStatus>
         implements Namespaced {
     public static final String GROUP = "redisreplicaset.io";

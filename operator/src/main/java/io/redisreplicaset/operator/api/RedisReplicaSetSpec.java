@@ -126,6 +126,12 @@ public record RedisReplicaSetSpec(
         @Nullable
         TlsSpec tls,
 
+        @JsonPropertyDescription(
+                "A Redis, a Valkey or another set that this one follows, read-only, until the annotation"
+                        + " redisreplicaset.io/cutover. A set that holds data keeps them until a person gives them up.")
+        @Nullable
+        SourceSpec source,
+
         @JsonPropertyDescription("What each data node asks for and is held to.") @Nullable
         ResourcesSpec resources,
 

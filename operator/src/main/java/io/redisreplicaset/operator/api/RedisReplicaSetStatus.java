@@ -114,6 +114,10 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("The certificate of the nodes, where they have one.") @Nullable
         TlsStatus tls,
 
+        @JsonPropertyDescription("How the set stands to spec.source, or to another set that has taken its writes over.")
+        @Nullable
+        SourceStatus source,
+
         @JsonPropertyDescription("The data nodes, by name.") @Size(max = MAX_NODES)
         List<DataNodeStatus> nodes,
 

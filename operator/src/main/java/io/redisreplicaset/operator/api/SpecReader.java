@@ -112,6 +112,7 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
                 d.config(),
                 d.auth(),
                 d.tls(),
+                d.source(),
                 d.resources(),
                 d.nodeSelector(),
                 d.tolerations(),

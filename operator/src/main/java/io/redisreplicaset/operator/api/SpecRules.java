@@ -44,6 +44,7 @@ public final class SpecRules {
         rules.scheduling(spec);
         rules.podMetadata(spec);
         new UpkeepRules(rules).check(spec);
+        new SourceRules(rules).check(spec.source());
         if (old != null && old.unreadable().isEmpty()) {
             rules.changes(spec, old);
         }

@@ -30,6 +30,7 @@ public final class StatusBuilder {
     private @Nullable String updatingTo;
     private @Nullable Durability durability;
     private @Nullable TlsStatus tls;
+    private @Nullable SourceStatus source;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
     private List<SetCondition> conditions = List.of();
@@ -61,6 +62,7 @@ public final class StatusBuilder {
         updatingTo = from.updatingTo();
         durability = from.durability();
         tls = from.tls();
+        source = from.source();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
         conditions = from.conditions();
@@ -176,6 +178,11 @@ public final class StatusBuilder {
         return this;
     }
 
+    public StatusBuilder source(@Nullable SourceStatus value) {
+        source = value;
+        return this;
+    }
+
     public StatusBuilder tls(@Nullable TlsStatus value) {
         tls = value;
         return this;
@@ -239,6 +246,7 @@ public final class StatusBuilder {
                 updatedReplicas,
                 durability,
                 tls,
+                source,
                 nodes,
                 conditions);
     }

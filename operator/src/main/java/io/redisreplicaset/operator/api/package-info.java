@@ -19,6 +19,8 @@
 /// | [AuthSpec], [PersistenceSpec], [ResourcesSpec] | `spec.auth`, `spec.persistence`, `spec.resources` |
 /// | [TlsSpec], [ClientAuth] | `spec.tls`; whether clients show a certificate |
 /// | [TlsStatus], [TlsMode] | `status.tls`; how far a node is from plain to TLS |
+/// | [SourceSpec], `SourceRules` | `spec.source`; its rules |
+/// | [SourceStatus], [SourceState] | `status.source`; its one word |
 /// | [FailoverSpec], [TopologySpec] | `spec.failover`, `spec.topology` |
 /// | [Durability], [Isolation] | when a client hears OK; what a master does that hears no majority |
 /// | [TopologyType], [ZoneSpread] | who replicates from whom; how nodes are spread over zones |

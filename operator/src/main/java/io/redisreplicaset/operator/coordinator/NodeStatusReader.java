@@ -73,7 +73,8 @@ final class NodeStatusReader {
                 map.has("peers") ? peers(map) : List.of(),
                 new NodeStatus.Certificates(
                         map.text("tlsCertificate", ""),
-                        map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()));
+                        map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()),
+                SourceReportReader.read(map));
     }
 
     private static NodeStatus.History history(StatusMap map) throws StatusMap.MissingField {

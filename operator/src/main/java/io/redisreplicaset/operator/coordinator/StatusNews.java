@@ -49,6 +49,7 @@ final class StatusNews {
                 status.shuttingDown(),
                 status.priority(),
                 peers,
-                status.certificates());
+                status.certificates(),
+                status.source());
     }
 }

@@ -34,6 +34,7 @@
 /// | `RepeatedEvents` | what holds for long is told once, and again after a while |
 /// | `FailoverStopwatch` | how long each stage of a failover took |
 /// | [SteadyClock] | time that never jumps |
+/// | [SourceKeeper], `SourceReportReader` | tells the master of its source; what that one says of it |
 /// | [ProfileKeeper], [ProfileStore] | brings settings, users and passwords to the nodes; where they are kept |
 @NullMarked
 package io.redisreplicaset.operator.coordinator;

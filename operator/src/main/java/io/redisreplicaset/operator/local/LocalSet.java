@@ -58,6 +58,7 @@ final class LocalSet implements SetRuntime {
     private final Fronts fronts;
     private final ProfileFile profile;
     private final ProfileKeeper profiles;
+    private final LocalSource source;
     private final SetJournal journal = new SetJournal();
     private volatile Runnable news = () -> {};
     private final Map<String, NodeProcess> nodes = new ConcurrentHashMap<>();
@@ -90,11 +91,12 @@ final class LocalSet implements SetRuntime {
         this.events = events;
         this.profile = new ProfileFile(folder.profileFile(), () -> this.set.getSpec(), clock.instant());
         this.profiles = new ProfileKeeper(this, profile, clock);
+        this.source = new LocalSource(this, clock);
     }
 
     /// The earlier of that moment and the one at which the profile needs a look.
     Instant nextLook(Instant latest) {
-        return profiles.nextLook(latest);
+        return profiles.nextLook(source.nextLook(latest));
     }
 
     /// @param listener told when a process came, went, or changed its readiness, and when the spec changed
@@ -247,7 +249,9 @@ final class LocalSet implements SetRuntime {
         State now = state.state();
         RedisReplicaSetStatus status =
                 StatusReport.of(now.status(), view, step, generation, "redisreplicaset.io/set=" + setName());
-        replaceStatus(now, status.toBuilder().condition(configured).build());
+        replaceStatus(
+                now,
+                source.tend(set, view, status.toBuilder().condition(configured).build(), news));
     }
 
     private void replaceStatus(State now, RedisReplicaSetStatus next) {

@@ -97,6 +97,7 @@ final class SpecFile {
         if (set.getSpec().tls() != null) {
             problems.add(new Problem("spec.tls", "nothing, since rrs local has no Secrets", "a request for TLS"));
         }
+        LocalSource.problem(set.getSpec()).ifPresent(problems::add);
         if (before != null) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
             String name = before.getMetadata().getName();

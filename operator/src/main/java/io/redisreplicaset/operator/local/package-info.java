@@ -32,6 +32,7 @@
 /// | `LocalPage`, `NodeFaults` | the port of the page; what its buttons do |
 /// | `Freezer`, `NodeCut` | stops a process; cuts a node off from its set |
 /// | `ProfileFile` | the settings that change while the nodes run |
+/// | `LocalSource` | `spec.source` and its annotations, without a cluster |
 @NullMarked
 package io.redisreplicaset.operator.local;
 

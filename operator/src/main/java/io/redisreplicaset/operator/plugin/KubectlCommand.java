@@ -16,6 +16,7 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             FailoversCommand.class,
             PromoteCommand.class,
+            CutoverCommand.class,
             CliCommand.class,
             BundleCommand.class,
             HelpCommand.class

@@ -5,10 +5,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.DataNodeStatus;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.NodePorts;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The set that the user named, and the way to it.
@@ -42,6 +48,23 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
                 .withField("involvedObject.uid", set.getMetadata().getUid())
                 .list()
                 .getItems();
+    }
+
+    /// Why a request by annotation has come to nothing, by the latest Event of that reason.
+    String lastFailure(RedisReplicaSet set, Reason reason) {
+        return events(set).stream()
+                .filter(event -> reason.word().equals(event.getReason()))
+                .max(Comparator.comparing((Event event) -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
+                .map(event -> event.getMessage() + " (" + event.getLastTimestamp() + ")")
+                .orElse("the request was taken back or replaced");
+    }
+
+    void annotate(String annotation, String value) {
+        var patch = Map.of("metadata", Map.of("annotations", Map.of(annotation, value)));
+        resource()
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        client.getKubernetesSerialization().asJson(patch));
     }
 
     PodResource pod(String node) {

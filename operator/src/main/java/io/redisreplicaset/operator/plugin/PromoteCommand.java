@@ -1,16 +1,10 @@
 package io.redisreplicaset.operator.plugin;
 
-import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.resource.IntentReader;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +44,7 @@ final class PromoteCommand implements Callable<Integer> {
                         + set.getStatus().phaseReason());
             }
             if (!isMaster(set)) {
-                ask(named);
+                named.annotate(IntentReader.SWITCHOVER_TO, node);
                 set = await(named);
             }
             spec.commandLine()
@@ -58,14 +52,6 @@ final class PromoteCommand implements Callable<Integer> {
                     .println(node + " is master of epoch " + set.getStatus().masterEpoch());
             return 0;
         }
-    }
-
-    private void ask(NamedSet named) {
-        var patch = Map.of("metadata", Map.of("annotations", Map.of(IntentReader.SWITCHOVER_TO, node)));
-        named.resource()
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        named.client().getKubernetesSerialization().asJson(patch));
     }
 
     /// The operator takes the annotation away when it is done, or has given up.
@@ -78,7 +64,8 @@ final class PromoteCommand implements Callable<Integer> {
             }
             if (!node.equals(set.getMetadata().getAnnotations().get(IntentReader.SWITCHOVER_TO))) {
                 Thread.sleep(EVENT_DELAY);
-                throw new PluginProblem(node + " was not made master: " + lastFailure(named, set));
+                throw new PluginProblem(
+                        node + " was not made master: " + named.lastFailure(set, Reason.SWITCHOVER_FAILED));
             }
             Thread.sleep(LOOK);
         }
@@ -89,13 +76,5 @@ final class PromoteCommand implements Callable<Integer> {
 
     private boolean isMaster(RedisReplicaSet set) {
         return node.equals(set.getStatus().master());
-    }
-
-    private static String lastFailure(NamedSet named, RedisReplicaSet set) {
-        return named.events(set).stream()
-                .filter(event -> Reason.SWITCHOVER_FAILED.word().equals(event.getReason()))
-                .max(Comparator.comparing((Event event) -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
-                .map(event -> event.getMessage() + " (" + event.getLastTimestamp() + ")")
-                .orElse("the request was taken back or replaced");
     }
 }

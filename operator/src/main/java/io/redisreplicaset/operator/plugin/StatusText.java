@@ -68,6 +68,7 @@ final class StatusText {
         boolean holds = condition.status() == ConditionStatus.TRUE;
         return switch (condition.type()) {
             case PROGRESSING, PAUSED, DATA_LOSS_RISK -> holds;
+            case SOURCE_LINKED -> true;
             // Also the conditions to come: one that is named for what should be so wants a look where it is not.
             default -> !holds;
         };

@@ -8,6 +8,7 @@
 /// | `StatusCommand`, `StatusText` | `status`; the set with its tree, as lines |
 /// | `FailoversCommand`, `FailoverText` | `failovers`; Events as a time line |
 /// | `PromoteCommand` | `promote`: asks for a switchover, and waits for it |
+/// | `CutoverCommand` | `cutover`: asks for the cut-over from a source, and waits for it |
 /// | `CliCommand` | `cli`: redis-cli at a node, through a port-forward |
 /// | `BundleCommand`, `Bundle` | `support-bundle`; the archive, and what could not be had |
 /// | `PluginProblem` | something that the user can put right |

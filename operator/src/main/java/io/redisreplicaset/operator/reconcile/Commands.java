@@ -100,7 +100,7 @@ final class Commands {
     }
 
     /// Only with the value that was seen: another one is another command.
-    private void remove(RedisReplicaSet set, String annotation) {
+    void remove(RedisReplicaSet set, String annotation) {
         Optional<String> value = annotation(set, annotation);
         if (value.isEmpty()) {
             return;

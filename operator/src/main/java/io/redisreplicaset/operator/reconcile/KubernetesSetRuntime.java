@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.coordinator.ProfileKeeper;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.coordinator.SourceKeeper;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeImage;
@@ -49,6 +50,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final TlsCare tls;
     private final SetSecrets secrets;
     private final ProfileKeeper profiles;
+    private final SourceCare source;
     private final Commands commands;
     private final SetJournal journal = new SetJournal();
 
@@ -66,6 +68,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.secrets = secrets;
         this.profiles = new ProfileKeeper(this, secrets, cluster.steadyClock());
+        this.source = new SourceCare(this, cluster);
         this.commands = commands;
         this.wanted = set;
         this.stored = set;
@@ -119,7 +122,7 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     /// The earlier of that moment and the one at which the Secrets or the profile need a look.
     Instant nextLook(Instant latest) {
-        return profiles.nextLook(secrets.nextLook(tls.nextLook(latest)));
+        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(latest))));
     }
 
     @Override
@@ -240,6 +243,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         tls.tend(judged, view);
         secrets.offerTls(tls.authoritiesForClients(judged));
         SetCondition configured = profiles.tend(view, judged.getMetadata().getGeneration());
+        RedisReplicaSet annotated = stored;
+        SourceKeeper.Turn sourced = source.tend(judged, annotated, view);
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
@@ -252,6 +257,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             status = tls.describe(judged, volumes.see(judged, view, status));
+            status = sourced.describe().apply(status);
             if (status.equals(stored.getStatus())) {
                 break;
             }
@@ -261,6 +267,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                 break;
             }
         }
+        sourced.usedUp().ifPresent(annotation -> commands.remove(annotated, annotation));
         cluster.metrics().saw(reference, SetFigure.of(judged, stored.getStatus(), step.phase()));
     }
 

@@ -26,6 +26,7 @@
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |
 /// | `SetSecrets` | the Secrets: passwords, the profile, and how applications connect |
 /// | `TlsCare`, `TlsSecrets` | renews certificates, and paces a migration to TLS; the Secrets of that |
+/// | `SourceCare` | the Secrets and annotations of `spec.source` |
 /// | `NamedSecrets` | reads and writes one Secret |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |

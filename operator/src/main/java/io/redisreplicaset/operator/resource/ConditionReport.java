@@ -107,6 +107,10 @@ public final class ConditionReport {
                             // Who can't promise can't always be relieved, and the phase says what for.
                             + (master.get().canPromise() ? "" : ". " + step.phaseReason()));
         }
+        if (master.get().source().stage().isReadOnly()) {
+            String message = name + " is master of epoch " + master.get().epoch() + ", and read-only: see SourceLinked";
+            return condition(ConditionType.MASTER_AVAILABLE, true, "ReadOnly", message);
+        }
         boolean takesWrites =
                 master.get().writes().open() || master.get().writes().paused();
         return condition(

@@ -25,7 +25,8 @@ public record NodeStatus(
         boolean shuttingDown,
         int priority,
         List<PeerReport> peers,
-        Certificates certificates) {
+        Certificates certificates,
+        SourceReport source) {
     /// The highest epoch that it promised, and to whom.
     public record Promise(long epoch, String to) {}
 
@@ -77,7 +78,7 @@ public record NodeStatus(
         peers = List.copyOf(peers);
     }
 
-    /// Of a node without TLS.
+    /// Of a node without TLS and without a source.
     public NodeStatus(
             String nodeId,
             String runId,
@@ -104,7 +105,8 @@ public record NodeStatus(
                 shuttingDown,
                 priority,
                 peers,
-                Certificates.NONE);
+                Certificates.NONE,
+                SourceReport.NONE);
     }
 
     public long promisedEpoch() {

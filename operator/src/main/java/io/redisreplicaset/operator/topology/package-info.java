@@ -6,6 +6,7 @@
 /// | [ObservedSet], [ObservedNode] | the nodes that exist; one of them |
 /// | [Fact] | something about a node, with its age: unknown is not absent |
 /// | [NodeStatus], [DiskSpace] | what a node says of itself; how full its disk is |
+/// | [SourceReport] | what a master says of the server outside that its set follows |
 /// | [PeerReport], [Refusal] | what it last heard from another one; the last command that it refused |
 /// | [Position], [Address], [Trouble] | how much of the history it holds; where it is reached; why it does not run |
 ///

@@ -42,7 +42,8 @@ final class CrdDriftTest {
     @Test
     void columns_stand_in_the_order_in_which_people_read_them() {
         assertThat(columns(0)).containsExactly("REPLICAS", "READY", "MASTER", "PHASE", "AGE");
-        assertThat(columns(1)).containsExactly("EPOCH", "DURABILITY", "TOPOLOGY", "LAST-FAILOVER");
+        assertThat(columns(1))
+                .containsExactly("EPOCH", "DURABILITY", "TOPOLOGY", "LAST-FAILOVER", "SOURCE", "SOURCE-LAG");
     }
 
     @Test

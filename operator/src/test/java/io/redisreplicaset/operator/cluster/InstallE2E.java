@@ -61,7 +61,9 @@ final class InstallE2E {
                         "EPOCH",
                         "DURABILITY",
                         "TOPOLOGY",
-                        "LAST-FAILOVER");
+                        "LAST-FAILOVER",
+                        "SOURCE",
+                        "SOURCE-LAG");
         assertThat(words(rows.get(1)))
                 .startsWith("cache", "3", "3", set.master(), "Running")
                 .contains("Async", "Star");

@@ -1,0 +1,14 @@
+# Follows a Redis that runs elsewhere, read-only, until `kubectl rrs cutover profiles` moves the writes here.
+# The source may also be the Service of a set in another cluster. More in config/docs/import.md.
+apiVersion: redisreplicaset.io/v1alpha1
+kind: RedisReplicaSet
+metadata:
+  name: profiles
+spec:
+  replicas: 3
+  source:
+    host: redis.legacy.example.com
+    port: 6380
+    username: importer
+    secretRef: {name: legacy-redis} # its key `password`
+    tls: {caSecretName: legacy-ca}  # its key `ca.crt`

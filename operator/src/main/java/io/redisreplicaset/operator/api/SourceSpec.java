@@ -1,0 +1,78 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/// `spec.source`.
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@ValidationRule(
+        value = "!has(self.username) || has(self.secretRef)",
+        fieldPath = ".username",
+        message = "needs secretRef, the Secret of its password")
+public record SourceSpec(
+        @JsonPropertyDescription(
+                "Name or address of the source's master, without a port. The nodes connect to it, the operator"
+                        + " does not.")
+        @Required
+        @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
+        @Pattern(SourceSpec.HOST_REGEX)
+        String host,
+
+        @JsonPropertyDescription("Its port.") @Default("6379") @Min(1) @Max(SourceSpec.MAX_PORT)
+        Integer port,
+
+        @JsonPropertyDescription("The ACL user to log in as. Default: the user `default`.")
+        @Size(min = 1, max = Bounds.USER_NAME_CHARS)
+        @Nullable
+        String username,
+
+        @JsonPropertyDescription("A Secret of the same namespace that holds the password. Default: no login.")
+        AuthSpec.@Nullable SecretRef secretRef,
+
+        @JsonPropertyDescription("TLS to the source; {} is enough for a certificate of a public CA.") @Nullable
+        Tls tls) {
+
+    static final String HOST_REGEX = "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$";
+    static final int MAX_PORT = 65_535;
+
+    private static final int USUAL_PORT = 6379;
+
+    /// The schema's default, for specs that no API server has seen.
+    public SourceSpec {
+        port = port == null ? USUAL_PORT : port;
+    }
+
+    public String address() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /// `spec.source.tls`.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Tls(
+            @JsonPropertyDescription(
+                    "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs"
+                            + " that the node's Java knows.")
+            @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
+            @Nullable
+            String caSecretName,
+
+            @JsonPropertyDescription(
+                    "A Secret with tls.crt and tls.key, for a source that asks clients for a certificate.")
+            @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
+            @Nullable
+            String secretName,
+
+            @JsonPropertyDescription("The name that the source's certificate must have. Default: host.")
+            @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
+            @Pattern(SourceSpec.HOST_REGEX)
+            @Nullable
+            String serverName) {}
+}

@@ -1,0 +1,141 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourcePlan;
+import io.redisreplicaset.operator.source.SourcePlanner;
+import io.redisreplicaset.operator.source.SourceStanding;
+import io.redisreplicaset.operator.source.SourceWish;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Address;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.MasterRecord;
+import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.SourceReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out what [SourcePlanner] decides. It belongs to the thread that settles the set, and a failover must not
+/// wait for it: so it gives one order a turn, to a master that answers. The master's next status brings the next turn.
+public final class SourceKeeper {
+    private static final Duration RETRY = Duration.ofSeconds(2);
+
+    private final SetRuntime runtime;
+    private final InstantSource clock;
+    private Optional<Refused> refused = Optional.empty();
+    private Optional<Action.Emit> lastTold = Optional.empty();
+
+    /// @param why empty where the master did not answer: it may have done it all the same
+    private record Refused(SourcePlan plan, String why, Instant retryAt) {}
+
+    /// What is left to the runtime.
+    ///
+    /// @param describe brings a status up to date
+    /// @param usedUp an annotation to take away, after the status is written: who waits for that reads it next
+    public record Turn(UnaryOperator<RedisReplicaSetStatus> describe, Optional<String> usedUp) {
+        public static final Turn NOTHING = new Turn(UnaryOperator.identity(), Optional.empty());
+    }
+
+    public SourceKeeper(SetRuntime runtime, InstantSource clock) {
+        this.runtime = runtime;
+        this.clock = clock;
+    }
+
+    /// The earlier of that moment and the one at which an order is given again.
+    public Instant nextLook(Instant latest) {
+        return refused.map(Refused::retryAt).filter(latest::isAfter).orElse(latest);
+    }
+
+    /// @param before what the status says so far
+    public Turn tend(ClusterView view, SourceWish wish, @Nullable SourceStatus before, long generation) {
+        refused = refused.filter(last -> last.retryAt().isAfter(clock.instant()));
+        Optional<NodeStatus> master =
+                view.servingMaster().filter(_ -> view.record().attempt().isEmpty());
+        if (master.isEmpty()) {
+            return SourceStanding.withoutMaster(wish, before)
+                    .map(standing ->
+                            new Turn(status -> standing.describe(status, view.now(), generation), Optional.empty()))
+                    .orElse(Turn.NOTHING);
+        }
+        SourceReport report = master.get().source();
+        boolean holdsData = !master.get().history().empty();
+        Optional<String> usedUp = carryOut(new SourcePlanner(wish, report, holdsData).next(), view);
+        Optional<SourceStanding> standing = SourceStanding.of(
+                wish, report, holdsData, refused.map(Refused::why).orElse(""));
+        standing.ifPresent(present -> tell(present, before));
+        return new Turn(
+                status -> standing.map(present -> present.describe(status, view.now(), generation))
+                        .orElseGet(() -> status.toBuilder()
+                                .source(null)
+                                .withoutCondition(ConditionType.SOURCE_LINKED)
+                                .build()),
+                usedUp);
+    }
+
+    /// A state is told when it begins; a failure also when it has become another one.
+    private void tell(SourceStanding standing, @Nullable SourceStatus before) {
+        boolean isNew = before == null || before.state() != standing.state();
+        Optional<Action.Emit> event = standing.event();
+        if (isNew || (standing.state() == SourceState.FAILING && !event.equals(lastTold))) {
+            event.ifPresent(runtime::tell);
+            lastTold = event;
+        }
+    }
+
+    private Optional<String> carryOut(SourcePlan plan, ClusterView view) {
+        if (refused.filter(last -> last.plan().equals(plan)).isPresent()) {
+            return Optional.empty();
+        }
+        refused = Optional.empty();
+        return switch (plan) {
+            case SourcePlan.Rest() -> Optional.empty();
+            case SourcePlan.Withdraw(String annotation, Optional<Action.Emit> event) -> {
+                event.ifPresent(runtime::tell);
+                yield Optional.of(annotation);
+            }
+            case SourcePlan.Order(List<String> words, Optional<String> usesUp) -> {
+                refused = order(plan, view, _ -> words);
+                yield usesUp.filter(_ -> refused.isEmpty());
+            }
+            case SourcePlan.Link(SourceAccess.Known access) -> {
+                refused = order(plan, view, open -> List.of("LINK", open.seal(access.text())));
+                yield Optional.empty();
+            }
+        };
+    }
+
+    private Optional<Refused> order(SourcePlan plan, ClusterView view, Function<NodeConnection, List<String>> words) {
+        MasterRecord master = view.record().master().orElseThrow();
+        String node = master.node().name();
+        Address address =
+                view.observed().node(node).flatMap(ObservedNode::address).orElseThrow();
+        Instant retryAt = clock.instant().plus(RETRY);
+        try (NodeConnection open = NodeConnection.open(
+                address.host(), address.port(), runtime.tls(node), runtime.passwords(), Deadlines.COMMAND)) {
+            List<String> command =
+                    new ArrayList<>(List.of("REPLICASET", "SOURCE", runtime.setId(), Long.toString(master.epoch())));
+            command.addAll(words.apply(open));
+            return open.call(Deadlines.COMMAND, command) instanceof RespReply.Failure(String error)
+                    ? Optional.of(new Refused(plan, node + " answers " + error, retryAt))
+                    : Optional.empty();
+        } catch (IOException unreachable) {
+            // A master that stays out of reach is the business of the failover machine, which tells of it.
+            return Optional.of(new Refused(plan, "", retryAt));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.redisreplicaset.operator.coordinator;
+
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.node.StatusMap;
+import io.redisreplicaset.operator.topology.SourceReport;
+import java.util.Arrays;
+import java.util.List;
+
+/// The part of [NodeStatusReader] that is about a source. A node of an older release tells nothing, and has none.
+final class SourceReportReader {
+    private static final int DATA_NAME_CHARS = 8;
+    private static final long HOUR_SECONDS = 3_600;
+    private static final List<Long> LAG_STEPS = List.of(1_800L, 600L, 300L, 120L, 60L, 30L, 10L, 5L, 2L);
+
+    private SourceReportReader() {}
+
+    static SourceReport read(StatusMap map) throws StatusMap.MissingField {
+        if (!map.text("role").equals(NodeRole.MASTER.word())) {
+            return SourceReport.NONE;
+        }
+        String replicationId = map.text("replid", "");
+        return new SourceReport(
+                word(map, "sourceStage", SourceReport.Stage.class),
+                map.flag("sourceSettled", false),
+                map.text("sourceToken", ""),
+                word(map, "sourceLink", SourceReport.Link.class),
+                map.text("sourceError", ""),
+                inSteps(map.whole("sourceLagMs", 0) / 1000),
+                word(map, "cutover", SourceReport.Cutover.class),
+                map.text("cutoverNote", ""),
+                replicationId.substring(0, Math.min(replicationId.length(), DATA_NAME_CHARS)));
+    }
+
+    /// The source is asked once a second, so less than two say little.
+    private static long inSteps(long seconds) {
+        return seconds >= HOUR_SECONDS
+                ? seconds / HOUR_SECONDS * HOUR_SECONDS
+                : LAG_STEPS.stream().filter(step -> step <= seconds).findFirst().orElse(0L);
+    }
+
+    private static <E extends Enum<E>> E word(StatusMap map, String field, Class<E> words)
+            throws StatusMap.MissingField {
+        String word = map.text(field, "none");
+        return Arrays.stream(words.getEnumConstants())
+                .filter(each -> each.name().replace('_', '-').equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(
+                        () -> new StatusMap.MissingField(field, "a word that this release knows, got '" + word + "'"));
+    }
+}

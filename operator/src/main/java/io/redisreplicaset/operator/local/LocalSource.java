@@ -1,0 +1,66 @@
+package io.redisreplicaset.operator.local;
+
+import io.redisreplicaset.operator.api.Problem;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.coordinator.SourceKeeper;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceWish;
+import io.redisreplicaset.operator.topology.ClusterView;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// The source of a set on this machine. Its annotations stand in the user's file, where nobody takes them away: one
+/// that is used up counts again when the file is saved again. Belongs to the thread that settles.
+final class LocalSource {
+    private final SourceKeeper keeper;
+    private final Set<String> usedUp = new HashSet<>();
+    private long generation;
+
+    LocalSource(SetRuntime runtime, InstantSource clock) {
+        keeper = new SourceKeeper(runtime, clock);
+    }
+
+    /// What of `spec.source` only a cluster can do.
+    static Optional<Problem> problem(RedisReplicaSetSpec spec) {
+        return Optional.ofNullable(spec.source())
+                .filter(source -> access(source) instanceof SourceAccess.Lacking)
+                .map(_ -> new Problem("spec.source", "no Secret, since rrs local has none", "the name of one"));
+    }
+
+    private static SourceAccess access(SourceSpec source) {
+        return SourceAccess.of(source, (_, _) -> Optional.empty());
+    }
+
+    Instant nextLook(Instant latest) {
+        return keeper.nextLook(latest);
+    }
+
+    /// @param news told where there is more to do at once
+    /// @return the status with what there is to say of the source
+    RedisReplicaSetStatus tend(RedisReplicaSet set, ClusterView view, RedisReplicaSetStatus status, Runnable news) {
+        if (generation != set.getMetadata().getGeneration()) {
+            generation = set.getMetadata().getGeneration();
+            usedUp.clear();
+        }
+        Map<String, String> annotations =
+                new HashMap<>(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()));
+        annotations.keySet().removeAll(usedUp);
+        SourceWish wish = SourceWish.of(set.getSpec(), annotations, LocalSource::access);
+        SourceKeeper.Turn turn = keeper.tend(view, wish, status.source(), generation);
+        turn.usedUp().ifPresent(annotation -> {
+            usedUp.add(annotation);
+            news.run();
+        });
+        return turn.describe().apply(status);
+    }
+}

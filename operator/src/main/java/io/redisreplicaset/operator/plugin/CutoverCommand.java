@@ -1,0 +1,114 @@
+package io.redisreplicaset.operator.plugin;
+
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.source.SourceWish;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `kubectl rrs cutover SET`
+@Command(name = "cutover", description = "Moves the writes from spec.source to the set, which loses none of them.")
+final class CutoverCommand implements Callable<Integer> {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration LOOK = Duration.ofMillis(100);
+
+    /// The operator writes Events on the side: the one that says why may come after the request is gone.
+    private static final Duration EVENT_DELAY = Duration.ofSeconds(1);
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Mixin
+    private SetChoice choice = new SetChoice();
+
+    @Option(
+            names = "--unfenced",
+            description = "For a source that can't be closed for writes. You have stopped all who write to it.")
+    private boolean isUnfenced;
+
+    @Option(
+            names = "--force",
+            description = "For a source that is dead. The set opens with what it has, and the rest is lost.")
+    private boolean isForced;
+
+    @Override
+    public Integer call() throws PluginProblem, InterruptedException {
+        if (isForced && isUnfenced) {
+            throw new PluginProblem("wanted --force or --unfenced, got both");
+        }
+        try (NamedSet named = choice.open()) {
+            RedisReplicaSet set = named.read();
+            if (!isCutOver(set)) {
+                named.annotate(SourceWish.CUTOVER, how(named, set));
+                set = await(named);
+            }
+            spec.commandLine().getOut().println(sentence(set));
+            return 0;
+        }
+    }
+
+    /// A request that can't be carried out now would wait, and surprise whoever mends the set.
+    private String how(NamedSet named, RedisReplicaSet set) throws PluginProblem {
+        Phase phase = set.getStatus().phase();
+        if (phase == Phase.PAUSED || phase == Phase.INVALID) {
+            throw new PluginProblem("the operator leaves " + named.name() + " alone: "
+                    + set.getStatus().phaseReason());
+        }
+        SourceStatus source = set.getStatus().source();
+        if (source == null || source.dataName() == null) {
+            throw new PluginProblem(sentence(set));
+        }
+        if (isForced) {
+            return SourceWish.FORCE + source.dataName();
+        }
+        if (source.state() != SourceState.FOLLOWING && source.state() != SourceState.CUTTING_OVER) {
+            throw new PluginProblem("wanted a set that follows its source. " + sentence(set));
+        }
+        return isUnfenced ? SourceWish.UNFENCED : SourceWish.SAFE;
+    }
+
+    /// The operator takes the annotation away when no failover can undo the cut-over, or when it has given up.
+    private RedisReplicaSet await(NamedSet named) throws PluginProblem, InterruptedException {
+        long began = System.nanoTime();
+        RedisReplicaSet set = named.read();
+        while (set.getMetadata().getAnnotations().containsKey(SourceWish.CUTOVER)) {
+            if (System.nanoTime() - began > PATIENCE.toNanos()) {
+                throw new PluginProblem("it is not finished after " + PATIENCE.toSeconds() + " s. " + sentence(set)
+                        + ". The request stands; to take it back: kubectl -n " + named.namespace() + " annotate rrs "
+                        + named.name() + " " + SourceWish.CUTOVER + "-");
+            }
+            Thread.sleep(LOOK);
+            set = named.read();
+        }
+        // A set without spec.source forgets the cut-over at once.
+        if (!isCutOver(set) && set.getStatus().source() != null) {
+            Thread.sleep(EVENT_DELAY);
+            throw new PluginProblem(
+                    named.name() + " was not cut over: " + named.lastFailure(set, Reason.CUTOVER_FAILED));
+        }
+        return set;
+    }
+
+    private static boolean isCutOver(RedisReplicaSet set) {
+        SourceStatus source = set.getStatus().source();
+        return source != null && source.state() == SourceState.CUT_OVER;
+    }
+
+    private static String sentence(RedisReplicaSet set) {
+        return set.getStatus().conditions().stream()
+                .filter(condition -> condition.type() == ConditionType.SOURCE_LINKED)
+                .map(SetCondition::message)
+                .findFirst()
+                .orElse(set.getMetadata().getName() + " has no source");
+    }
+}

@@ -1,0 +1,93 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.coordinator.SourceKeeper;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.source.SourceAccess;
+import io.redisreplicaset.operator.source.SourceWish;
+import io.redisreplicaset.operator.topology.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The source of one set in a cluster: its Secrets, and its annotations. Called by the thread that reconciles the set.
+final class SourceCare {
+    /// A set at rest has a pass a minute.
+    private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
+
+    /// While the source can't be followed somebody may be mending a Secret.
+    private static final Duration REREAD_FAILING_AFTER = Duration.ofSeconds(5);
+
+    private final NamedSecrets secrets;
+    private final InstantSource clock;
+    private final SourceKeeper keeper;
+    private @Nullable Reading last;
+    private boolean isFailing;
+
+    private record Reading(SourceSpec source, SourceAccess access, Instant at) {}
+
+    SourceCare(SetRuntime runtime, Cluster cluster) {
+        this.secrets = new NamedSecrets(cluster.client(), cluster.metrics());
+        this.clock = cluster.steadyClock();
+        this.keeper = new SourceKeeper(runtime, clock);
+    }
+
+    /// The earlier of that moment and the one at which there is more to do here.
+    Instant nextLook(Instant latest) {
+        Instant reread = clock.instant().plus(REREAD_FAILING_AFTER);
+        return keeper.nextLook(isFailing && reread.isBefore(latest) ? reread : latest);
+    }
+
+    /// @param judged with the spec that was accepted
+    /// @param stored as it was read live: a cache may still show a command that was taken away
+    SourceKeeper.Turn tend(RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view) {
+        long generation = judged.getMetadata().getGeneration();
+        if (stored.getMetadata().getGeneration() != generation) {
+            // The annotations are meant for a spec that the next pass brings.
+            return SourceKeeper.Turn.NOTHING;
+        }
+        SourceStatus before = stored.getStatus().source();
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(stored.getMetadata().getAnnotations(), Map.of());
+        SourceWish wish = SourceWish.of(judged.getSpec(), annotations, source -> access(judged, source));
+        SourceKeeper.Turn turn = keeper.tend(view, wish, before, generation);
+        SourceStatus after = turn.describe().apply(stored.getStatus()).source();
+        isFailing = after != null && after.state() == SourceState.FAILING;
+        return turn;
+    }
+
+    private SourceAccess access(RedisReplicaSet set, SourceSpec source) {
+        Instant now = clock.instant();
+        Optional<Reading> same =
+                Optional.ofNullable(last).filter(reading -> reading.source().equals(source));
+        Duration age = isFailing ? REREAD_FAILING_AFTER : REREAD_AFTER;
+        if (same.isPresent() && same.get().at().plus(age).isAfter(now)) {
+            return same.get().access();
+        }
+        SourceAccess access;
+        try {
+            access = SourceAccess.of(source, (name, key) -> entry(set, name, key));
+        } catch (KubernetesClientException failed) {
+            access = same.map(Reading::access).orElseGet(() -> new SourceAccess.Lacking(PlainReason.of(failed)));
+        }
+        last = new Reading(source, access, now);
+        return access;
+    }
+
+    private Optional<SourceAccess.Entry> entry(RedisReplicaSet set, String name, String key) {
+        return Optional.ofNullable(secrets.read(set, name))
+                .flatMap(secret -> NodeSecret.password(secret, key)
+                        .map(value -> new SourceAccess.Entry(
+                                value, secret.getMetadata().getResourceVersion())));
+    }
+}

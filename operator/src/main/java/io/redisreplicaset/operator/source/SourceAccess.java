@@ -1,0 +1,81 @@
+package io.redisreplicaset.operator.source;
+
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.SourceSpec;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/// Where the source is and how to get in, as far as the Secrets give it.
+public sealed interface SourceAccess {
+    /// @param token changes whenever the text may have, and tells nothing of a password
+    /// @param text for `REPLICASET SOURCE … LINK`
+    record Known(String token, String text) implements SourceAccess {
+        @Override
+        public String toString() {
+            return "access " + token;
+        }
+    }
+
+    record Lacking(String why) implements SourceAccess {}
+
+    /// One key of a Secret.
+    ///
+    /// @param version of that Secret
+    record Entry(String value, String version) {
+        @Override
+        public String toString() {
+            return "entry of version " + version;
+        }
+    }
+
+    /// @param secrets from the name of a Secret and a key in it to what is there
+    static SourceAccess of(SourceSpec source, BiFunction<String, String, Optional<Entry>> secrets) {
+        Map<String, String> fields = new TreeMap<>(
+                Map.of("host", source.host(), "port", source.port().toString()));
+        Optional.ofNullable(source.username()).ifPresent(user -> fields.put("user", user));
+        SourceSpec.Tls tls = source.tls();
+        if (tls != null) {
+            fields.put("tls-name", Objects.requireNonNullElse(tls.serverName(), source.host()));
+        }
+        StringBuilder versions = new StringBuilder(fields.toString());
+        for (Map.Entry<String, AuthSpec.SecretRef> wanted : references(source).entrySet()) {
+            AuthSpec.SecretRef reference = wanted.getValue();
+            Optional<Entry> entry = secrets.apply(reference.name(), reference.key());
+            if (entry.isEmpty()) {
+                return new Lacking("Secret " + reference.name() + " has no key " + reference.key());
+            }
+            fields.put(wanted.getKey(), entry.get().value());
+            versions.append(reference).append(entry.get().version());
+        }
+        String token = UUID.nameUUIDFromBytes(versions.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
+        fields.put("token", token);
+        return new Known(
+                token,
+                fields.entrySet().stream()
+                        .map(field -> field.getKey() + " "
+                                + Base64.getEncoder()
+                                        .encodeToString(field.getValue().getBytes(StandardCharsets.UTF_8)))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static Map<String, AuthSpec.SecretRef> references(SourceSpec source) {
+        Map<String, AuthSpec.SecretRef> references = new TreeMap<>();
+        Optional.ofNullable(source.secretRef()).ifPresent(secret -> references.put("password", secret));
+        Optional<SourceSpec.Tls> tls = Optional.ofNullable(source.tls());
+        tls.map(SourceSpec.Tls::caSecretName)
+                .ifPresent(name -> references.put("tls-ca", new AuthSpec.SecretRef(name, "ca.crt")));
+        tls.map(SourceSpec.Tls::secretName).ifPresent(name -> {
+            references.put("tls-cert", new AuthSpec.SecretRef(name, "tls.crt"));
+            references.put("tls-key", new AuthSpec.SecretRef(name, "tls.key"));
+        });
+        return references;
+    }
+}

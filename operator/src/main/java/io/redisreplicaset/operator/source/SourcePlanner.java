@@ -1,0 +1,113 @@
+package io.redisreplicaset.operator.source;
+
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.source.SourcePlan.Order;
+import io.redisreplicaset.operator.source.SourcePlan.Withdraw;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.SourceReport;
+import io.redisreplicaset.operator.topology.SourceReport.Cutover;
+import io.redisreplicaset.operator.topology.SourceReport.Stage;
+import java.util.List;
+import java.util.Optional;
+
+/// What the master is to be told about the source. Whatever could cost data, the master checks again itself: this may
+/// be an operator whose knowledge is old.
+///
+/// @param holdsData the master has keys or functions
+public record SourcePlanner(SourceWish wish, SourceReport report, boolean holdsData) {
+
+    public SourcePlan next() {
+        return wish.replaceData()
+                .map(this::replace)
+                .or(this::stageOrLink)
+                .or(() -> wish.cutover().map(this::cutOver))
+                .orElseGet(
+                        () -> report.cutover() == Cutover.NONE ? new SourcePlan.Rest() : Order.of("CUTOVER", "cancel"));
+    }
+
+    private SourcePlan replace(String name) {
+        if (wish.source().isEmpty()) {
+            return refuse(SourceWish.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: the set has no spec.source");
+        }
+        return name.equals(report.dataName())
+                ? new Order(List.of("REPLACE", name), Optional.of(SourceWish.REPLACE_DATA))
+                : refuse(SourceWish.REPLACE_DATA, Reason.SOURCE_REFUSED, "replace-data: " + otherData(name));
+    }
+
+    private String otherData(String name) {
+        return "wanted " + report.dataName() + ", the name of the data that the set holds now, got '" + name + "'";
+    }
+
+    private Optional<SourcePlan> stageOrLink() {
+        if (wish.source().isEmpty()) {
+            return withoutSource();
+        }
+        return switch (report.stage()) {
+            case NONE -> holdsData ? Optional.empty() : Optional.of(Order.of("BEGIN"));
+            case CUT_OVER, YIELDED -> Optional.empty();
+            // A master that refuses the access must not stand in the way of a forced cut-over.
+            case AWAITING, FOLLOWING, TORN ->
+                wish.source().get().access() instanceof SourceAccess.Known access && !isLinked() && !isForced()
+                        ? Optional.of(new SourcePlan.Link(access))
+                        : Optional.empty();
+        };
+    }
+
+    /// A set that has a copy stays read-only: the source may still be in use, and two masters would part for good.
+    private Optional<SourcePlan> withoutSource() {
+        return switch (report.stage()) {
+            case NONE, YIELDED -> Optional.empty();
+            case AWAITING -> Optional.of(Order.of("END"));
+            case CUT_OVER -> wish.cutover().isEmpty() ? Optional.of(Order.of("END")) : Optional.empty();
+            case FOLLOWING, TORN -> report.token().isEmpty() ? Optional.empty() : Optional.of(Order.of("UNLINK"));
+        };
+    }
+
+    /// Whether the master follows the source that the resource names, and not one that it named before.
+    private boolean isLinked() {
+        return wish.source()
+                .filter(source -> source.access() instanceof SourceAccess.Known(String token, String _)
+                        && token.equals(report.token()))
+                .isPresent();
+    }
+
+    private boolean isForced() {
+        return wish.cutover().filter(how -> how.startsWith(SourceWish.FORCE)).isPresent();
+    }
+
+    private SourcePlan cutOver(String how) {
+        if (report.stage() == Stage.CUT_OVER) {
+            // Until then a failover may take it back, and the next master has to be told again.
+            return report.isSettled() ? new Withdraw(SourceWish.CUTOVER, Optional.empty()) : new SourcePlan.Rest();
+        }
+        if (report.stage() == Stage.NONE) {
+            return fail("the set follows no source");
+        }
+        if (isForced()) {
+            String name = how.substring(SourceWish.FORCE.length());
+            return name.equals(report.dataName()) ? Order.of("FORCE", name) : fail(otherData(name));
+        }
+        if (!how.equals(SourceWish.SAFE) && !how.equals(SourceWish.UNFENCED)) {
+            return fail("wanted safe, unfenced or " + SourceWish.FORCE + report.dataName() + ", got '" + how + "'");
+        }
+        if (report.stage() == Stage.YIELDED || wish.source().isEmpty()) {
+            return fail("the set follows no source, and only " + SourceWish.FORCE + report.dataName() + " opens it");
+        }
+        return switch (report.cutover()) {
+            case NONE ->
+                isLinked() && report.link() != SourceReport.Link.NONE
+                        ? Order.of("CUTOVER", how)
+                        : new SourcePlan.Rest();
+            case WAITING, HOLDING, FENCING -> new SourcePlan.Rest();
+            case FAILED -> fail(report.note() + ". The set goes on following");
+        };
+    }
+
+    private static SourcePlan fail(String why) {
+        return refuse(SourceWish.CUTOVER, Reason.CUTOVER_FAILED, "cutover: " + why);
+    }
+
+    private static SourcePlan refuse(String annotation, Reason reason, String why) {
+        return new Withdraw(annotation, Optional.of(Action.emit(reason, why)));
+    }
+}

@@ -1,0 +1,162 @@
+package io.redisreplicaset.operator.source;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.SourceReport;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// How a set stands to its source, for people: `status.source`, the condition `SourceLinked`, and the Event.
+public record SourceStanding(SourceState state, String message, OptionalLong lagSeconds, String dataName) {
+
+    /// Empty for a set that has nothing to do with a source.
+    ///
+    /// @param refusal what the master has answered to the last order; empty where it agreed
+    public static Optional<SourceStanding> of(SourceWish wish, SourceReport report, boolean holdsData, String refusal) {
+        Words words =
+                new Words(report, wish.source().map(SourceWish.Source::address).orElse("its source"));
+        return switch (report.stage()) {
+            case NONE -> wish.source().map(_ -> holdsData ? words.holdsData() : words.connecting(refusal));
+            case CUT_OVER -> Optional.of(words.cutOver());
+            case YIELDED -> Optional.of(words.yielded());
+            case AWAITING, FOLLOWING, TORN ->
+                Optional.of(wish.source()
+                        .map(source -> words.following(
+                                source.access() instanceof SourceAccess.Lacking(String why) ? why : refusal))
+                        .orElseGet(words::detached));
+        };
+    }
+
+    /// While no master says anything. Empty where what was said before still holds.
+    public static Optional<SourceStanding> withoutMaster(SourceWish wish, @Nullable SourceStatus before) {
+        SourceState last = before == null ? null : before.state();
+        boolean restsOnLink = last == null
+                ? wish.source().isPresent()
+                : switch (last) {
+                    case CONNECTING, COPYING, FOLLOWING, CUTTING_OVER -> true;
+                    case HOLDS_DATA, FAILING, DIVERGED, DETACHED, CUT_OVER, YIELDED -> false;
+                };
+        return Optional.of(new SourceStanding(
+                        SourceState.CONNECTING, "The set has no master that could follow", OptionalLong.empty(), ""))
+                .filter(_ -> restsOnLink);
+    }
+
+    public RedisReplicaSetStatus describe(RedisReplicaSetStatus status, Instant now, long generation) {
+        boolean isLinked = state == SourceState.FOLLOWING || state == SourceState.CUTTING_OVER;
+        return status.toBuilder()
+                .source(new SourceStatus(
+                        state,
+                        lagSeconds.isPresent() ? lagSeconds.getAsLong() : null,
+                        dataName.isEmpty() ? null : dataName))
+                .condition(new SetCondition(
+                        ConditionType.SOURCE_LINKED,
+                        ConditionStatus.of(isLinked),
+                        state.word(),
+                        message,
+                        now,
+                        generation))
+                .build();
+    }
+
+    /// What is told when a set has come into this state.
+    public Optional<Action.Emit> event() {
+        Optional<Reason> reason = switch (state) {
+            case CONNECTING, CUTTING_OVER -> Optional.empty();
+            case COPYING, FOLLOWING -> Optional.of(Reason.SOURCE_LINKED);
+            case FAILING -> Optional.of(Reason.SOURCE_FAILING);
+            case HOLDS_DATA, DIVERGED, DETACHED -> Optional.of(Reason.SOURCE_REFUSED);
+            case CUT_OVER, YIELDED -> Optional.of(Reason.CUTOVER_COMPLETED);
+        };
+        return reason.map(present -> Action.emit(present, message));
+    }
+
+    private record Words(SourceReport report, String address) {
+        SourceStanding holdsData() {
+            return still(
+                    SourceState.HOLDS_DATA, "The set holds data, and does not follow " + address + ". " + toReplace());
+        }
+
+        SourceStanding connecting(String refusal) {
+            return refusal.isEmpty()
+                    ? still(SourceState.CONNECTING, "The master connects to " + address)
+                    : still(SourceState.FAILING, refusal);
+        }
+
+        SourceStanding cutOver() {
+            String how = report.note().isEmpty() ? "" : ": " + report.note();
+            return still(SourceState.CUT_OVER, "The set was cut over from " + address + how + ". Remove spec.source");
+        }
+
+        SourceStanding yielded() {
+            return still(
+                    SourceState.YIELDED,
+                    "Another set has taken the writes over, and this one is read-only. To follow that one, name it in"
+                            + " spec.source. " + toReplace() + ". " + toOpen());
+        }
+
+        SourceStanding detached() {
+            return still(
+                    SourceState.DETACHED,
+                    "spec.source is gone without a cut-over, and the set stays read-only: put it back. " + toOpen());
+        }
+
+        SourceStanding following(String trouble) {
+            String error = trouble.isEmpty() ? report.error() : trouble;
+            if (report.cutover() == SourceReport.Cutover.FENCING) {
+                return moving(
+                        SourceState.CUTTING_OVER,
+                        address + " may refuse writes already, and the cut-over waits: " + report.note());
+            }
+            if (trouble.isEmpty() && report.link() == SourceReport.Link.DIVERGED) {
+                return moving(
+                        SourceState.DIVERGED,
+                        "The set keeps its data: " + error + ". " + toReplace() + ". " + toOpen());
+            }
+            if (!error.isEmpty()) {
+                return moving(SourceState.FAILING, "The set does not follow " + address + ": " + error);
+            }
+            return switch (report.link()) {
+                case NONE, DOWN, DIVERGED -> connecting("");
+                case SYNC -> still(SourceState.COPYING, "The master copies the data of " + address);
+                case UP -> linked();
+            };
+        }
+
+        private SourceStanding linked() {
+            return switch (report.cutover()) {
+                case NONE, FAILED -> moving(SourceState.FOLLOWING, "The set follows " + address + ", and is read-only");
+                case WAITING, HOLDING, FENCING ->
+                    moving(SourceState.CUTTING_OVER, "The cut-over waits: " + report.note());
+            };
+        }
+
+        private String toReplace() {
+            return "To give this set's data up for the source's: annotation " + SourceWish.REPLACE_DATA + "="
+                    + report.dataName();
+        }
+
+        private String toOpen() {
+            return "To take writes on what the set holds: annotation " + SourceWish.CUTOVER + "=" + SourceWish.FORCE
+                    + report.dataName();
+        }
+
+        private SourceStanding still(SourceState state, String message) {
+            return new SourceStanding(state, message, OptionalLong.empty(), report.dataName());
+        }
+
+        /// Without a copy there is nothing that could lag.
+        private SourceStanding moving(SourceState state, String message) {
+            return report.stage() == SourceReport.Stage.AWAITING
+                    ? still(state, message)
+                    : new SourceStanding(state, message, OptionalLong.of(report.lagSeconds()), report.dataName());
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.redisreplicaset.operator;
+
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.node.NodeTalk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/// A redis-server of this machine, as the source of a set.
+@NullMarked
+public final class RealRedis implements AutoCloseable {
+    private final Path config;
+    private final int port;
+    private Process process;
+
+    /// @param lines of its configuration, beside those for the port and the folder
+    public RealRedis(Path folder, int port, String... lines) throws IOException {
+        Files.createDirectories(folder);
+        this.port = port;
+        this.config = Files.writeString(
+                folder.resolve("redis.conf"),
+                "port %d\nbind 127.0.0.1\ndir %s\nsave \"\"\nrepl-diskless-sync-delay 0\n%s\n"
+                        .formatted(port, folder, String.join("\n", lines)));
+        this.process = start();
+    }
+
+    private Process start() throws IOException {
+        Process started = new ProcessBuilder("redis-server", config.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(config.resolveSibling("redis.log").toFile())
+                .start();
+        await("redis-server answers")
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(20))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> ask("PING").equals("PONG"));
+        return started;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    public String ask(String... words) throws IOException {
+        return NodeTalk.ask(port, words);
+    }
+
+    /// It comes back with what it has saved, which is nothing unless it was told to.
+    public void killAndStart() throws IOException {
+        kill();
+        process = start();
+    }
+
+    public void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}

@@ -1,0 +1,242 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.MovingWriters;
+import io.redisreplicaset.operator.RealNode;
+import io.redisreplicaset.operator.RealRedis;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.desired.NodePorts;
+import io.redisreplicaset.operator.node.NodeConnection;
+import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.tls.TestCertificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The way of `config/docs/import.md`, from a real redis-server with TLS and a user, over a real API server.
+final class ImportIT {
+    private static final String NAMESPACE = "import";
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+    private final OperatedSet set = new OperatedSet(client, NAMESPACE);
+    private volatile String masterAddress = "";
+
+    @Test
+    void a_set_follows_a_redis_through_mishaps_and_takes_its_writes_over_without_a_loss(@TempDir Path folder)
+            throws IOException {
+        CommittedCrd.apply(client, CommittedCrd.read());
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(NAMESPACE)
+                        .endMetadata()
+                        .build())
+                .create();
+        int port = FreePorts.inARow(2);
+        Kubectl kubectl = Kubectl.of(client.getConfiguration(), NAMESPACE, folder);
+        try (RealRedis redis = redis(folder.resolve("redis"), port);
+                FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, folder);
+                MovingWriters writers = new MovingWriters(() -> NodeTalk.open(port), this::master)) {
+            try (OperatorProcess _ = operator("first")) {
+                beginWithMistakes(port + 1);
+                loseTheMaster(kubelet, redis);
+                beRefusedTheFence(kubectl, redis);
+            }
+            // Two that know nothing of what was before.
+            try (OperatorProcess _ = operator("second");
+                    OperatorProcess _ = operator("third")) {
+                cutOver(kubectl, redis, writers);
+                set.patch("{source: null}");
+                await().atMost(PATIENCE).until(() -> set.status().source() == null);
+            }
+            redis.killAndStart();
+            assertThat(redis.ask("SET", "late", "1")).startsWith("-NOREPLICAS");
+        }
+    }
+
+    private RealRedis redis(Path folder, int port) throws IOException {
+        Map<String, String> files =
+                new TestCertificates(Instant.now()).issue("redis.example.com").files();
+        Files.createDirectories(folder);
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+        }
+        putSecret("old-tls", files);
+        RealRedis redis = new RealRedis(
+                folder,
+                port,
+                "tls-port " + (port + 1),
+                "tls-cert-file tls.crt\ntls-key-file tls.key\ntls-ca-cert-file ca.crt",
+                "enable-debug-command yes\nrepl-backlog-size 64mb");
+        redis.ask("DEBUG", "POPULATE", "20000");
+        assertThat(redis.ask(userOfThePage())).isEqualTo("OK");
+        return redis;
+    }
+
+    private static String[] userOfThePage() {
+        return new CommittedFile("config/docs/import.md")
+                .text()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("ACL SETUSER importer"))
+                .findFirst()
+                .orElseThrow()
+                .split(" ", -1);
+    }
+
+    private void beginWithMistakes(int tlsPort) throws IOException {
+        putSecret("cache-auth", Map.of("password", "of-clients"));
+        putSecret("wrong", Map.of("password", "wrong"));
+        putSecret("old", Map.of("password", "PASSWORD"));
+        set.create("{durability: Quorum, failover: {detectionTimeoutMillis: 5000}, source: {host: 127.0.0.1, port: "
+                + tlsPort
+                + ", username: importer, secretRef: {name: absent},"
+                + " tls: {caSecretName: old-tls, secretName: old-tls}}}");
+        awaitState(SourceState.FAILING, "Secret absent has no key password");
+        assertThat(ask("SET", "early", "1")).startsWith("-READONLY");
+
+        set.patch("{source: {secretRef: {name: wrong}}}");
+        awaitState(SourceState.FAILING, "No subject alternative names");
+        set.patch("{source: {tls: {serverName: redis.example.com}}}");
+        awaitState(SourceState.FAILING, "WRONGPASS");
+        set.patch("{source: {secretRef: {name: old}}}");
+        awaitState(SourceState.FOLLOWING, "read-only");
+        set.awaitRunning();
+        for (Pod pod : client.pods().inNamespace(NAMESPACE).list().getItems()) {
+            await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+                try (NodeConnection open = open(pod.getStatus().getPodIP(), NodePorts.REDIS)) {
+                    return NodeTalk.ask(open, "GET", "key:19999").equals("value:19999");
+                }
+            });
+        }
+    }
+
+    private void loseTheMaster(FakeKubelet kubelet, RealRedis redis) throws IOException {
+        long epoch = set.status().masterEpoch();
+        kubelet.kill(set.master());
+        await().atMost(PATIENCE).until(() -> set.status().masterEpoch() > epoch);
+        redis.ask("SET", "after", "the failover");
+
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> ask("GET", "after").equals("the failover"));
+        set.awaitRunning();
+        assertThat(redis.ask("INFO", "stats")).contains("sync_partial_err:0").doesNotContain("sync_partial_ok:0");
+        assertThat(ask("SET", "early", "1")).startsWith("-READONLY");
+    }
+
+    private void beRefusedTheFence(Kubectl kubectl, RealRedis redis) throws IOException {
+        redis.ask("ACL", "SETUSER", "importer", "-config|set");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(kubectl.run("cutover", "cache").printed())
+                        .contains("was not cut over", "can't be closed for writes", "NOPERM"));
+        assertThat(redis.ask("SET", "still", "open")).isEqualTo("OK");
+        redis.ask("ACL", "SETUSER", "importer", "+config|set");
+    }
+
+    /// On a machine that stalls, a cut-over may be given up: then the command says so, and is given again.
+    private void cutOver(Kubectl kubectl, RealRedis redis, MovingWriters writers) throws IOException {
+        await().atMost(PATIENCE.multipliedBy(2))
+                .untilAsserted(() ->
+                        assertThat(kubectl.run("cutover", "cache").printed()).contains("no write was lost"));
+        Duration gap = writers.verify(this::master);
+
+        System.out.printf(
+                "Import from redis-server: 0 of %d writes lost; the longest wait of a client %d ms. %s%n",
+                writers.accepted(), gap.toMillis(), condition().message());
+        assertThat(gap).isLessThan(Duration.ofSeconds(10));
+        assertThat(redis.ask("SET", "late", "1")).startsWith("-NOREPLICAS");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(set.reasons())
+                        .contains("SourceFailing", "SourceLinked", "CutoverFailed", "CutoverCompleted"));
+    }
+
+    private void awaitState(SourceState state, String words) {
+        await().atMost(PATIENCE).ignoreException(NoSuchElementException.class).untilAsserted(() -> {
+            SetCondition condition = condition();
+            assertThat(condition.reason() + ": " + condition.message())
+                    .startsWith(state.word())
+                    .contains(words);
+        });
+    }
+
+    private SetCondition condition() {
+        return set.status().conditions().stream()
+                .filter(each -> each.type() == ConditionType.SOURCE_LINKED)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String ask(String... words) throws IOException {
+        findTheMaster();
+        try (NodeConnection open = master()) {
+            return NodeTalk.ask(open, words);
+        }
+    }
+
+    /// By the port that the Service leads to. It asks no API server, which would count as a wait of the client.
+    private NodeConnection master() throws IOException {
+        return open(masterAddress, NodePorts.MASTER);
+    }
+
+    private static NodeConnection open(String host, int port) throws IOException {
+        NodeConnection open = NodeConnection.open(host, port, List.of(), PATIENCE);
+        NodeTalk.ask(open, "AUTH", "of-clients");
+        return open;
+    }
+
+    private void findTheMaster() {
+        masterAddress = client.pods()
+                .inNamespace(NAMESPACE)
+                .withName(set.master())
+                .require()
+                .getStatus()
+                .getPodIP();
+    }
+
+    private void putSecret(String name, Map<String, String> entries) {
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace(NAMESPACE)
+                        .endMetadata()
+                        .addToStringData(entries)
+                        .build())
+                .create();
+    }
+
+    private OperatorProcess operator(String name) throws IOException {
+        KubernetesClient own = new KubernetesClientBuilder()
+                .withConfig(client.getConfiguration())
+                .withKubernetesSerialization(ClusterClient.serialization())
+                .build();
+        OperatorProcess process = new OperatorProcess(
+                new OperatorSettings(Set.of(NAMESPACE), "node:1", false, "lease", NAMESPACE, 0), own, name);
+        process.start();
+        return process;
+    }
+}

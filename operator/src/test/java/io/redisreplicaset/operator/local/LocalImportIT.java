@@ -1,0 +1,152 @@
+package io.redisreplicaset.operator.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.MovingWriters;
+import io.redisreplicaset.operator.RealRedis;
+import io.redisreplicaset.operator.UnixSignal;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
+import io.redisreplicaset.operator.node.NodeTalk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What a set does with a source that goes wrong, and two sets with one another.
+final class LocalImportIT {
+    @TempDir
+    private Path folder;
+
+    private final List<RunningSet> sets = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        for (RunningSet set : sets) {
+            set.stop();
+        }
+    }
+
+    @Test
+    void neither_a_source_that_is_added_nor_one_that_comes_back_empty_costs_the_set_its_data() throws IOException {
+        try (RealRedis redis = new RealRedis(folder.resolve("redis"), FreePorts.inARow(1))) {
+            redis.ask("SET", "theirs", "1");
+            RunningSet set = start("set", RunningSet.spec(1)).awaitWhole(1);
+            awaitReply(set, "OK", "SET", "ours", "1");
+
+            set.save(spec(1, redis.port(), "replace-data: guessed"));
+            set.awaitPrinted("got 'guessed'");
+            awaitState(set, SourceState.HOLDS_DATA);
+            assertThat(NodeTalk.ask(set.port(), "INCR", "ours")).isEqualTo("2");
+
+            set.save(spec(1, redis.port(), "replace-data: '" + dataName(set) + "'"));
+            awaitReply(set, "(nil) 1", "MGET", "ours", "theirs");
+            awaitState(set, SourceState.FOLLOWING);
+
+            redis.killAndStart();
+            awaitState(set, SourceState.DIVERGED);
+            redis.kill();
+            set.awaitPrinted("can't be reached");
+            set.save(RunningSet.spec(1));
+            awaitState(set, SourceState.DETACHED);
+            assertThat(NodeTalk.ask(set.port(), "INCR", "theirs")).startsWith("-READONLY");
+
+            set.save(spec(1, redis.port(), "cutover: 'force:" + dataName(set) + "'"));
+            awaitReply(set, "2", "INCR", "theirs");
+        }
+    }
+
+    @Test
+    void a_set_takes_over_from_another_one_and_gives_the_writes_back() throws IOException {
+        RunningSet east = start("east", RunningSet.spec(2));
+        RunningSet west = start("west", spec(1, east.port()));
+        east.awaitWhole(2);
+        awaitState(west, SourceState.FOLLOWING);
+
+        // The marker of the other set's next epoch comes with the stream.
+        String next = east.master().equals("cache-0") ? "cache-1" : "cache-0";
+        east.save(RunningSet.spec(2, List.of("redisreplicaset.io/switchover-to: " + next)));
+        east.awaitThat("another master", () -> east.master().equals(next));
+        east.save(RunningSet.spec(2));
+        east.awaitWhole(2);
+        awaitReply(east, "OK", "SET", "before", "1");
+        moveWrites(east, west, spec(1, east.port(), "cutover: safe"));
+
+        long epoch = east.status().masterEpoch();
+        UnixSignal.KILL.to(east.pidOf(east.master()));
+        east.awaitThat("a later master", () -> east.status().masterEpoch() > epoch);
+        east.awaitWhole(2);
+        awaitReply(east, "-READONLY This set was cut over to another one", "SET", "late", "1");
+
+        NodeTalk.ask(west.port(), "FLUSHALL");
+        NodeTalk.ask(west.port(), "SET", "between", "1");
+        east.save(spec(2, west.port(), "replace-data: '" + dataName(east) + "'"));
+        awaitReply(east, "(nil) 1", "MGET", "before", "between");
+        east.awaitWhole(2);
+        moveWrites(west, east, spec(2, west.port(), "cutover: safe"));
+    }
+
+    private static void moveWrites(RunningSet from, RunningSet to, String cuttingOver) throws IOException {
+        try (var writers = new MovingWriters(() -> NodeTalk.open(from.port()), () -> NodeTalk.open(to.port()))) {
+            from.awaitThat("writes", () -> writers.accepted() > 200);
+            int failures = 0;
+            to.forget();
+            to.save(cuttingOver);
+            // On a machine that stalls a cut-over may be given up. To save the file asks for it again.
+            while (!hasCutOver(to)) {
+                assertThat(++failures).as(to.toString()).isLessThan(10);
+                to.forget();
+                to.save(cuttingOver + "# " + failures + "\n");
+            }
+            writers.verify(() -> NodeTalk.open(to.port()));
+        }
+        awaitState(from, SourceState.YIELDED);
+    }
+
+    private static boolean hasCutOver(RunningSet set) {
+        set.awaitThat(
+                "an end of the cut-over", () -> set.hasPrinted("CutoverCompleted") || set.hasPrinted("CutoverFailed"));
+        return set.hasPrinted("CutoverCompleted");
+    }
+
+    private RunningSet start(String name, String spec) throws IOException {
+        RunningSet set = RunningSet.start(Files.createDirectories(folder.resolve(name)), spec);
+        sets.add(set);
+        return set;
+    }
+
+    private static String spec(int replicas, int sourcePort, String... annotations) {
+        return RunningSet.spec(
+                replicas,
+                Stream.of(annotations).map(line -> "redisreplicaset.io/" + line).toList(),
+                "source: {host: 127.0.0.1, port: " + sourcePort + "}");
+    }
+
+    private static String dataName(RunningSet set) {
+        return String.valueOf(Objects.requireNonNull(set.status().source()).dataName());
+    }
+
+    private static void awaitState(RunningSet set, SourceState state) {
+        set.awaitThat(state.word(), () -> {
+            SourceStatus source = set.status().source();
+            return source != null && source.state() == state;
+        });
+    }
+
+    private static void awaitReply(RunningSet set, String reply, String... words) {
+        set.awaitThat(reply, () -> {
+            try {
+                return NodeTalk.ask(set.port(), words).equals(reply);
+            } catch (IOException notYet) {
+                return false;
+            }
+        });
+    }
+}

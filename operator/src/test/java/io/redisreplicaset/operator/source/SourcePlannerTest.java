@@ -1,0 +1,166 @@
+package io.redisreplicaset.operator.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.AuthSpec;
+import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.source.SourcePlan.Order;
+import io.redisreplicaset.operator.source.SourcePlan.Withdraw;
+import io.redisreplicaset.operator.topology.SourceReport;
+import io.redisreplicaset.operator.topology.SourceReport.Cutover;
+import io.redisreplicaset.operator.topology.SourceReport.Link;
+import io.redisreplicaset.operator.topology.SourceReport.Stage;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class SourcePlannerTest {
+    private static final SourceAccess.Known ACCESS = new SourceAccess.Known("token", "text");
+    private static final SourcePlan REST = new SourcePlan.Rest();
+
+    private Optional<SourceAccess> access = Optional.of(ACCESS);
+    private Optional<String> cutover = Optional.empty();
+    private Optional<String> replace = Optional.empty();
+    private Stage stage = Stage.FOLLOWING;
+    private Cutover attempt = Cutover.NONE;
+    private String token = "token";
+    private boolean isSettled = true;
+    private boolean holdsData = true;
+
+    private SourceWish wish() {
+        return new SourceWish(access.map(known -> new SourceWish.Source("old:6379", known)), cutover, replace);
+    }
+
+    private SourceReport report() {
+        return new SourceReport(stage, isSettled, token, Link.UP, "", 0, attempt, "it is slow", "abc");
+    }
+
+    private SourcePlan plan() {
+        return new SourcePlanner(wish(), report(), holdsData).next();
+    }
+
+    private SourceStanding standing() {
+        return SourceStanding.of(wish(), report(), holdsData, "").orElseThrow();
+    }
+
+    private String refusal() {
+        return ((Withdraw) plan()).event().orElseThrow().message();
+    }
+
+    @Test
+    void an_empty_set_begins_by_itself() {
+        stage = Stage.NONE;
+        holdsData = false;
+        assertThat(plan()).isEqualTo(Order.of("BEGIN"));
+    }
+
+    @Test
+    void a_set_with_data_waits_for_the_name_of_these_data() {
+        stage = Stage.NONE;
+        assertThat(plan()).isEqualTo(REST);
+        assertThat(standing().message()).endsWith("redisreplicaset.io/replace-data=abc");
+
+        replace = Optional.of("true");
+        assertThat(refusal()).contains("wanted abc", "got 'true'");
+
+        replace = Optional.of("abc");
+        assertThat(plan()).isEqualTo(new Order(List.of("REPLACE", "abc"), Optional.of(SourceWish.REPLACE_DATA)));
+    }
+
+    @Test
+    void a_set_that_was_cut_over_does_not_follow_again_though_it_is_empty() {
+        stage = Stage.CUT_OVER;
+        holdsData = false;
+        assertThat(plan()).isEqualTo(REST);
+    }
+
+    @Test
+    void a_new_master_is_told_the_source_before_it_is_told_to_cut_over() {
+        cutover = Optional.of("safe");
+        token = "";
+        assertThat(plan()).isEqualTo(new SourcePlan.Link(ACCESS));
+
+        token = "token";
+        assertThat(plan()).isEqualTo(Order.of("CUTOVER", "safe"));
+    }
+
+    @Test
+    void nobody_cuts_over_from_a_source_that_the_resource_may_no_longer_name() {
+        cutover = Optional.of("safe");
+        access = Optional.of(new SourceAccess.Lacking("Secret old has no key password"));
+        assertThat(plan()).isEqualTo(REST);
+        assertThat(standing().state()).isEqualTo(SourceState.FAILING);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAITING", "HOLDING", "FENCING"})
+    void an_operator_that_finds_a_cut_over_under_way_leaves_it_alone_while_it_is_wanted(Cutover found) {
+        attempt = found;
+        cutover = Optional.of("safe");
+        assertThat(plan()).isEqualTo(REST);
+
+        cutover = Optional.empty();
+        assertThat(plan()).isEqualTo(Order.of("CUTOVER", "cancel"));
+    }
+
+    @Test
+    void the_request_stands_until_no_failover_can_undo_the_cut_over() {
+        cutover = Optional.of("safe");
+        stage = Stage.CUT_OVER;
+        isSettled = false;
+        assertThat(plan()).isEqualTo(REST);
+
+        isSettled = true;
+        assertThat(plan()).isEqualTo(new Withdraw(SourceWish.CUTOVER, Optional.empty()));
+    }
+
+    @Test
+    void a_cut_over_that_has_failed_is_not_tried_again_unasked() {
+        cutover = Optional.of("safe");
+        attempt = Cutover.FAILED;
+        assertThat(refusal()).contains("it is slow");
+    }
+
+    @Test
+    void force_takes_the_name_of_the_data_and_no_link() {
+        token = "";
+        cutover = Optional.of("force:other");
+        assertThat(refusal()).contains("wanted abc");
+
+        cutover = Optional.of("force:abc");
+        assertThat(plan()).isEqualTo(Order.of("FORCE", "abc"));
+    }
+
+    @Test
+    void a_word_that_is_none_is_answered_with_those_that_are() {
+        cutover = Optional.of("true");
+        assertThat(refusal()).contains("wanted safe, unfenced or force:abc, got 'true'");
+    }
+
+    @Test
+    void to_remove_the_source_opens_only_a_set_that_has_got_nothing_from_it() {
+        access = Optional.empty();
+        assertThat(plan()).isEqualTo(Order.of("UNLINK"));
+        assertThat(standing().state()).isEqualTo(SourceState.DETACHED);
+
+        stage = Stage.AWAITING;
+        assertThat(plan()).isEqualTo(Order.of("END"));
+    }
+
+    @Test
+    void the_token_follows_the_version_of_a_secret_and_not_its_password() {
+        SourceSpec source = new SourceSpec("old", 6379, null, new AuthSpec.SecretRef("old", "password"), null);
+
+        assertThat(token(source, "one", "1"))
+                .isEqualTo(token(source, "two", "1"))
+                .isNotEqualTo(token(source, "one", "2"));
+    }
+
+    private static String token(SourceSpec source, String password, String version) {
+        SourceAccess found = SourceAccess.of(source, (_, _) -> Optional.of(new SourceAccess.Entry(password, version)));
+        return ((SourceAccess.Known) found).token();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.redisreplicaset.operator.source;
+
+import org.jspecify.annotations.NullMarked;
