@@ -63,12 +63,23 @@ groups:
   - name: redisreplicaset-nodes
     rules:
       - alert: RrsWritesClosed
-        expr: max by (namespace, redisreplicaset_io_set) (rrs_node_writes_open) == 0
+        expr: >-
+          max by (namespace, redisreplicaset_io_set) (rrs_node_writes_open) == 0
+          unless max by (namespace, redisreplicaset_io_set) (rrs_node_source_read_only) == 1
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "No node of {{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} takes writes."
           runbook_url: RUNBOOK.md#rrswritesclosed
+      - alert: RrsSourceBehind
+        expr: >-
+          max by (namespace, redisreplicaset_io_set) (rrs_node_source_failing) == 1
+          or max by (namespace, redisreplicaset_io_set) (rrs_node_source_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} does not keep up with its source."
+          runbook_url: RUNBOOK.md#rrssourcebehind
       - alert: RrsLinkDown
         expr: rrs_node_replication_link_down_seconds > 60
         for: 4m
