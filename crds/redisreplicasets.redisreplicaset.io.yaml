@@ -52,6 +52,14 @@ spec:
       name: LAST-FAILOVER
       priority: 1
       type: date
+    - jsonPath: .status.source.state
+      name: SOURCE
+      priority: 1
+      type: string
+    - jsonPath: .status.source.lagSeconds
+      name: SOURCE-LAG
+      priority: 1
+      type: integer
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2092,6 +2100,32 @@ spec:
                 description: "Label selector of the pods, for the scale subresource."
                 maxLength: 512
                 type: string
+              source:
+                description: "How the set stands to spec.source, or to another set that has taken its writes over."
+                properties:
+                  dataName:
+                    description: "What the annotations replace-data and cutover=force: call the data that the set holds now. It changes with the master, and with each copy."
+                    maxLength: 40
+                    type: string
+                  lagSeconds:
+                    description: "At least so many seconds of the source's writes may be missing, in coarse steps. The metrics of the master are exact."
+                    format: int64
+                    type: integer
+                  state:
+                    description: One word for it; the condition SourceLinked has the sentence.
+                    enum:
+                    - Connecting
+                    - Copying
+                    - CutOver
+                    - CuttingOver
+                    - Detached
+                    - Diverged
+                    - Failing
+                    - Following
+                    - HoldsData
+                    - Yielded
+                    type: string
+                type: object
               targetedEpoch:
                 description: "The highest epoch for which a target was chosen: no later one has had a master."
                 format: int64

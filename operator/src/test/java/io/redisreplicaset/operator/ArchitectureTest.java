@@ -31,6 +31,7 @@ final class ArchitectureTest {
             Map.entry("desired", Set.of("api")),
             Map.entry("resource", Set.of("api", "topology", "failover")),
             Map.entry("profile", Set.of("api", "topology")),
+            Map.entry("source", Set.of("api", "topology")),
             Map.entry("tls", Set.of("api", "topology", "desired")),
             Map.entry("backup", Set.of("api", "desired")),
             Map.entry("transfer", Set.of("backup", "desired", "failure", "node", "tls", "topology")),
@@ -38,9 +39,9 @@ final class ArchitectureTest {
             Map.entry("failure", Set.of()),
             Map.entry("telemetry", Set.of("api", "topology")),
             Map.entry("text", Set.of()),
-            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "text")),
+            Map.entry("plugin", Set.of("api", "topology", "failure", "resource", "desired", "source", "text")),
             Map.entry("page", Set.of("api", "topology")),
-            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile")),
+            Map.entry("coordinator", Set.of("api", "topology", "failover", "failure", "node", "profile", "source")),
             Map.entry(
                     "reconcile",
                     Set.of(
@@ -53,6 +54,7 @@ final class ArchitectureTest {
                             "telemetry",
                             "page",
                             "profile",
+                            "source",
                             "tls",
                             "backup",
                             "coordinator")),
@@ -69,6 +71,7 @@ final class ArchitectureTest {
                             "text",
                             "page",
                             "profile",
+                            "source",
                             "coordinator")),
             Map.entry(
                     "app",
@@ -89,7 +92,7 @@ final class ArchitectureTest {
                             "local")));
 
     private static final String[] PURE = {
-        "api", "topology", "failover", "resource", "desired", "profile", "tls", "text", "backup"
+        "api", "topology", "failover", "resource", "desired", "profile", "source", "tls", "text", "backup"
     };
 
     private static final JavaClasses OURS = new ClassFileImporter()

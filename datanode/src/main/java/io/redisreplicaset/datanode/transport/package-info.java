@@ -25,6 +25,7 @@
 /// | `Carriage`, `Luggage` | how a session leaves for the next master; what it takes along |
 /// | `Frame`, `WayBack` | what a master sends to the node that brought a client; how it gives the client back |
 /// | `CarriedClock`, `Farewell` | when a carried connection ends; how, without losing a reply |
+/// | [SourceNetwork] | opens links to the source of a set |
 /// | [UpstreamConnector], `UpstreamChannel` | opens links to upstreams; one of them |
 /// | [ReplicaFeed] | the way out to one replica |
 /// | [PeerLinks], `PeerLink` | heartbeats to the other nodes of the set; one connection for them |

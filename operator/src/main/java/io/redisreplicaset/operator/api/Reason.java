@@ -70,6 +70,18 @@ public enum Reason {
             "RestoreBlocked", Severity.WARNING, "The backup cannot be restored; the set stays without a master."),
     RESTORE_SKIPPED("RestoreSkipped", Severity.WARNING, "The set found volumes with data, and overwrites none."),
     RESTORE_COMPLETED("RestoreCompleted", Severity.NORMAL, "The set has begun with the data of a backup."),
+    SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set copies its source, or follows it."),
+    SOURCE_FAILING(
+            "SourceFailing",
+            Severity.WARNING,
+            "The source cannot be followed, as the message says why; it is tried again."),
+    SOURCE_REFUSED(
+            "SourceRefused",
+            Severity.WARNING,
+            "To follow the source, or to leave it, could cost data; a human decides."),
+    CUTOVER_COMPLETED(
+            "CutoverCompleted", Severity.NORMAL, "The writes have moved from a source to the set that followed it."),
+    CUTOVER_FAILED("CutoverFailed", Severity.WARNING, "The cut-over was given up; no write was lost."),
     NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
     DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
     DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),

@@ -108,6 +108,7 @@ final class SpecFile {
         if (set.getSpec().bootstrap() != null) {
             problems.add(new Problem("spec.bootstrap", "nothing, since rrs local has no backups", "a backup"));
         }
+        LocalSource.problem(set.getSpec()).ifPresent(problems::add);
         if (before != null) {
             problems.addAll(SpecRules.problems(set, before.getSpec()));
             String name = before.getMetadata().getName();

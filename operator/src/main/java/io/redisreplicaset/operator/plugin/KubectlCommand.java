@@ -19,6 +19,7 @@ import picocli.CommandLine.ScopeType;
             FailoversCommand.class,
             PromoteCommand.class,
             BackupCommand.class,
+            CutoverCommand.class,
             CliCommand.class,
             BundleCommand.class,
             HelpCommand.class

@@ -28,6 +28,7 @@
 /// | `TlsCare`, `TlsSecrets` | renews certificates, and paces a migration to TLS; the Secrets of that |
 /// | [BackupReconciler], `Backups` | one step of one backup; the backups as sets see them |
 /// | `BackupCare`, `RestoreCare` | a set's schedule and retention; its beginning with a backup |
+/// | `SourceCare` | the Secrets and annotations of `spec.source` |
 /// | `NamedSecrets` | reads and writes one Secret |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |

@@ -25,7 +25,8 @@ public record NodeStatus(
         boolean shuttingDown,
         int priority,
         List<PeerReport> peers,
-        Certificates certificates) {
+        Certificates certificates,
+        SourceReport source) {
     /// The highest epoch that it promised, and to whom.
     public record Promise(long epoch, String to) {}
 

@@ -7,6 +7,7 @@
 /// | [Hosts] | the zones of the machines under them, and which are about to go |
 /// | [Fact] | something about a node, with its age: unknown is not absent |
 /// | [NodeStatus], [DiskSpace] | what a node says of itself; how full its disk is |
+/// | [SourceReport] | what a master says of the server outside that its set follows |
 /// | [PeerReport], [Refusal] | what it last heard from another one; the last command that it refused |
 /// | [Position], [Address], [Trouble] | how much of the history it holds; where it is reached; why it does not run |
 ///
