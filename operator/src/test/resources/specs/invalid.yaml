@@ -6,6 +6,7 @@
 - {case: a schedule with seconds, field: spec.backup.schedule, spec: {backup: {schedule: "0 0 3 * * *", store: {claimName: c}}}}
 - {case: a bucket without keys, field: spec.backup.store.s3.secretName, spec: {backup: {store: {s3: {bucket: b}}}}}
 - {case: a password in the endpoint, field: spec.backup.store.s3.endpoint, spec: {backup: {store: {s3: {bucket: b, secretName: k, endpoint: "https://me:secret@s3"}}}}}
+- {case: two beginnings, field: spec.bootstrap, spec: {bootstrap: {fromBackup: {name: b}}, persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: s}}}
 - {case: a restore of nothing, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {}}}}
 - {case: a restore of two things, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {name: b, path: a.rdb}}}}
 - {case: a path out of its volume, field: spec.bootstrap.fromBackup.path, spec: {bootstrap: {fromBackup: {store: {claimName: c}, path: a/../../b}}}}

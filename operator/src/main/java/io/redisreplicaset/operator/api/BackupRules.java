@@ -44,6 +44,9 @@ final class BackupRules {
             return;
         }
         choice(spec.bootstrap().fromBackup());
+        if (spec.persistence().fromVolumeSnapshot() != null) {
+            rules.problem("spec.bootstrap", "nothing, since the set begins with a VolumeSnapshot", "a backup");
+        }
         if (old != null && old.unreadable().isEmpty() && old.bootstrap() == null) {
             rules.problem("spec.bootstrap", "nothing, since only a new set is restored", "a backup");
         }

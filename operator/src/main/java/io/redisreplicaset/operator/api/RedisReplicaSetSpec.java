@@ -74,6 +74,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".bootstrap",
         message = "only a new set is restored")
 @ValidationRule(
+        value = "!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)",
+        fieldPath = ".bootstrap",
+        message = "a set begins with a backup or with a VolumeSnapshot, not with both")
+@ValidationRule(
         value = "!oldSelf.hibernated || self.replicas >= oldSelf.replicas",
         fieldPath = ".replicas",
         message = "a hibernated set needs its voters to wake up: scale it down afterwards")
