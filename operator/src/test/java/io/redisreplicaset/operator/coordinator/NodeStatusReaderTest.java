@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.node.RespReply;
 import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.PeerReport;
+import io.redisreplicaset.operator.topology.SourceReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -62,7 +63,8 @@ final class NodeStatusReaderTest {
                         List.of(
                                 new PeerReport("cache-0", "10.0.0.1:6379", "disk-0", true, 12, 4),
                                 new PeerReport("cache-2", "10.0.0.3:6379", "", false, -1, 0)),
-                        NodeStatus.Certificates.NONE)));
+                        NodeStatus.Certificates.NONE,
+                        SourceReport.NONE)));
     }
 
     @Test
@@ -136,7 +138,8 @@ final class NodeStatusReaderTest {
                         false,
                         100,
                         List.of(),
-                        NodeStatus.Certificates.NONE));
+                        NodeStatus.Certificates.NONE,
+                        SourceReport.NONE));
     }
 
     static List<String> fieldsThatMatter() {

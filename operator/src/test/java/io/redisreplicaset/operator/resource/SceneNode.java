@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.topology.Fact;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
 import io.redisreplicaset.operator.topology.PeerReport;
+import io.redisreplicaset.operator.topology.SourceReport;
 import io.redisreplicaset.operator.topology.Trouble;
 import io.redisreplicaset.operator.topology.Voter;
 import java.time.Instant;
@@ -242,7 +243,8 @@ public final class SceneNode {
                 false,
                 100,
                 peers(),
-                NodeStatus.Certificates.NONE);
+                NodeStatus.Certificates.NONE,
+                SourceReport.NONE);
     }
 
     private List<PeerReport> peers() {

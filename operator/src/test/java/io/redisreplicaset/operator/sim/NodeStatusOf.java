@@ -8,6 +8,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.DiskSpace;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.PeerReport;
+import io.redisreplicaset.operator.topology.SourceReport;
 
 /// The status map, as the operator reads what a node writes.
 final class NodeStatusOf {
@@ -41,7 +42,8 @@ final class NodeStatusOf {
                 status.shuttingDown(),
                 PRIORITY,
                 status.peers().stream().map(NodeStatusOf::peer).toList(),
-                NodeStatus.Certificates.NONE);
+                NodeStatus.Certificates.NONE,
+                SourceReport.NONE);
         return sim.mutation().told(told, sim.intent());
     }
 

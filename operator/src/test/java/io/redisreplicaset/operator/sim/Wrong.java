@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.SourceReport;
 import io.redisreplicaset.operator.topology.VoterGroup;
 import java.util.List;
 import java.util.Optional;
@@ -260,6 +261,7 @@ enum Wrong implements Mutation {
                 told.shuttingDown(),
                 told.priority(),
                 told.peers(),
-                NodeStatus.Certificates.NONE);
+                NodeStatus.Certificates.NONE,
+                SourceReport.NONE);
     }
 }

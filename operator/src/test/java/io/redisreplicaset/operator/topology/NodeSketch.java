@@ -201,7 +201,8 @@ public final class NodeSketch {
                 shuttingDown,
                 priority,
                 peers,
-                NodeStatus.Certificates.NONE);
+                NodeStatus.Certificates.NONE,
+                SourceReport.NONE);
     }
 
     ObservedNode observed() {
