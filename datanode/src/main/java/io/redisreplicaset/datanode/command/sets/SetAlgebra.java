@@ -30,7 +30,8 @@ final class SetAlgebra {
     /// members times sets.
     private static final int FEW_SETS = 4;
 
-    private static final Operation INTERSECTION = (_, sets, found) -> intersect(sets, found);
+    private static final Operation INTERSECTION =
+            (Invocation _, List<@Nullable SetValue> sets, Predicate<byte[]> found) -> intersect(sets, found);
 
     private SetAlgebra() {}
 
