@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// The socket of a client, as commands and the engine see it. Called on the owning thread only.
@@ -92,7 +93,7 @@ public interface Connection {
     ///
     /// @param waitingRequest goes there first; then all that has arrived behind it
     /// @return whether it is on its way: then its client is gone from this node
-    default boolean carryOn(byte[] state, byte[] waitingRequest) {
+    default boolean carryOn(byte[] state, ByteBuffer waitingRequest) {
         return false;
     }
 

@@ -335,6 +335,11 @@ public final class Invalidations {
         target.deliver(message.buffer(), 0, message.length());
     }
 
+    /// Whether it listens for what another connection has asked for, or will.
+    public static boolean areHeardBy(Client client) {
+        return client.subscriptions().channels().contains(new KeyBytes(CHANNEL));
+    }
+
     private void tellBroken(Client client, long redirect) {
         if (client.protocol() > 2) {
             message.clear();

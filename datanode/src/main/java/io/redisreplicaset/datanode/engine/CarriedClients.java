@@ -3,20 +3,28 @@ package io.redisreplicaset.datanode.engine;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection;
 import io.redisreplicaset.datanode.command.ErrorReply;
+import io.redisreplicaset.datanode.command.Invalidations;
 import io.redisreplicaset.datanode.command.Node;
 import io.redisreplicaset.datanode.command.Parking;
+import io.redisreplicaset.datanode.command.Tracking;
 import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Clients that go from one master to the next in a planned switchover, and keep their connections.
 ///
 /// A client can go where each of its requests is either answered or has not run: the next master gets the second kind.
 /// Who has a request between the two, or counts on something that only this node knows, stays behind and is closed.
 final class CarriedClients {
-    private static final byte[] NO_REQUEST = {};
+    /// No fewer than the protocol puts around an argument, and than a writer wants to have free.
+    private static final int ARGUMENT_BYTES = 16;
+
+    private static final int SPARE_BYTES = 64;
 
     private final EngineCore core;
     private final Node node;
@@ -28,15 +36,19 @@ final class CarriedClients {
 
     /// Sends all on their way who can go. The engine hears of them as of clients that are gone.
     void sendOn() {
+        Set<Long> toldForOthers = core.clients().all().stream()
+                .map(client -> Tracking.redirectOf(client.tracking()))
+                .collect(Collectors.toSet());
         List<Client> leaving = core.clients().all().stream()
-                .filter(CarriedClients::canGo)
+                .filter(client -> canGo(client) && !toldForOthers.contains(client.id()))
                 // The next master takes a few at a time, and an idle connection is in no hurry.
                 .sorted(Comparator.comparing(CarriedClients::isIdle))
                 .toList();
         int carried = 0;
         for (Client client : leaving) {
             Optional<byte[]> state = ClientState.of(client, core.stream().offset());
-            if (state.isPresent() && client.connection().carryOn(state.get(), bytesOfWaitingRequest(client))) {
+            Optional<ByteBuffer> waiting = bytesOfWaitingRequest(client);
+            if (state.isPresent() && waiting.isPresent() && client.connection().carryOn(state.get(), waiting.get())) {
                 carried++;
             }
         }
@@ -47,8 +59,9 @@ final class CarriedClients {
     private static boolean canGo(Client client) {
         boolean hasNothingHalfDone = switch (client.parking()) {
             case null -> true;
-            case Parking.Postponed postponed -> fits(postponed.request());
-            case Parking.ForKeys blocked -> fits(blocked.request());
+            // A MIGRATE whose keys have arrived waits like any write to delete them.
+            case Parking.Postponed _ -> client.transferred() == null;
+            case Parking.ForKeys _ -> true;
             case Parking.ForAcks _, Parking.ForTransfer _, Parking.ForDisk _, Parking.ForShutdown _ -> false;
         };
         return client.isOrdinary()
@@ -57,29 +70,33 @@ final class CarriedClients {
                 // A held reply tells of a write that no quorum has confirmed, and this node counts no more.
                 && client.heldBytes() == 0
                 && client.tracking() == null
+                && !Invalidations.areHeardBy(client)
                 && !client.isMonitor();
-    }
-
-    private static boolean fits(Request request) {
-        return request.argumentBytes() <= Connection.MAX_CARRIED_BYTES;
     }
 
     private static boolean isIdle(Client client) {
         return !client.isParked() && client.subscriptions().count() == 0;
     }
 
-    private static byte[] bytesOfWaitingRequest(Client client) {
+    private Optional<ByteBuffer> bytesOfWaitingRequest(Client client) {
         return switch (client.parking()) {
             case Parking.Postponed postponed -> bytesOf(postponed.request());
             case Parking.ForKeys blocked -> bytesOf(blocked.request());
-            case null, default -> NO_REQUEST;
+            case null, default -> Optional.of(ByteBuffer.allocate(0));
         };
     }
 
-    private static byte[] bytesOf(Request request) {
-        RespWriter out = new RespWriter(256);
+    /// One copy, in a buffer that need not grow: a request may take a quarter of the heap.
+    ///
+    /// @return empty where there is no room for it
+    private Optional<ByteBuffer> bytesOf(Request request) {
+        long size = request.argumentBytes() + (long) request.count() * ARGUMENT_BYTES + SPARE_BYTES;
+        if (size > Connection.MAX_CARRIED_BYTES || !core.clients().requestRoom().hasForSmall(size)) {
+            return Optional.empty();
+        }
+        RespWriter out = new RespWriter((int) size);
         out.request(request);
-        return out.toBytes();
+        return Optional.of(ByteBuffer.wrap(out.buffer(), 0, out.length()));
     }
 
     /// A client arrives, between two of its requests. One that can't go on as it was hears why, and is closed.
@@ -87,7 +104,7 @@ final class CarriedClients {
     /// @param state as a node of the set vouches for it; empty for a client that has not been served yet
     void receive(Client client, byte[] state) {
         try {
-            ClientState.restore(node, client, state);
+            ClientState.restore(node, client, state, core.masterSinceOffset());
         } catch (ErrorReply refused) {
             core.log().verbose("Client id=" + client.id() + " can't be carried over: " + refused.text());
             client.closeAfterReply();

@@ -88,8 +88,9 @@ final class ClientState {
 
     /// Makes a new client the one that `state` tells of, and sends it the messages that it has missed on its way.
     ///
+    /// @param sharedOffset up to where this master has the history of the one before
     /// @throws ErrorReply it can't be that one here, and has to be closed
-    static void restore(Node node, Client client, byte[] state) {
+    static void restore(Node node, Client client, byte[] state, long sharedOffset) {
         ClientState restored = new ClientState(node, client);
         RequestParser parser = new RequestParser();
         parser.limits(state.length, true);
@@ -102,6 +103,10 @@ final class ClientState {
             }
         } catch (RespProtocolException broken) {
             throw new ErrorReply("ERR its state is malformed: " + broken.getMessage());
+        }
+        if (client.lastWriteOffset() > sharedOffset) {
+            // It would go on as if it had written, and WAIT would count replicas of other writes.
+            throw new ErrorReply("ERR its last write has not come here");
         }
         restored.catchUp();
     }
@@ -138,9 +143,7 @@ final class ClientState {
             case "reply" -> client.replyMode(replyMode(line.text(1)));
             case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
             case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);
-            case "last-write" ->
-                client.lastWriteOffset(Math.min(
-                        number(line, 0, Long.MAX_VALUE), node.replication().offset()));
+            case "last-write" -> client.lastWriteOffset(number(line, 0, Long.MAX_VALUE));
             case "watches" -> watch(number(line, 0, 1) == 1);
             case "channel" -> node.pubSub().subscribe(client, channel(line, false));
             case "pattern" -> node.pubSub().subscribePattern(client, channel(line, true));

@@ -57,6 +57,7 @@ public final class EngineCore {
     private boolean isLoading;
     private boolean awaitsCopy;
     private boolean skipsChecksums;
+    private long masterSinceOffset;
     private Certificates certificates = Certificates.NONE;
 
     /// @param random a secure generator: ids of nodes and histories come from it
@@ -287,5 +288,16 @@ public final class EngineCore {
 
     public LoadProgress loadProgress() {
         return loadProgress;
+    }
+
+    /// Where the history stood when this node last became the master of its set.
+    long masterSinceOffset() {
+        return masterSinceOffset;
+    }
+
+    /// This node writes the history of its set from here on.
+    public void beginsMastership() {
+        masterSinceOffset = stream.offset();
+        pubSub.recent().keepFrom(masterSinceOffset, clock.nanos());
     }
 }

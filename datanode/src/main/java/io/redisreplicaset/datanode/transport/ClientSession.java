@@ -16,6 +16,7 @@ import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespProtocolException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -318,7 +319,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     }
 
     @Override
-    public boolean carryOn(byte[] state, byte[] waitingRequest) {
+    public boolean carryOn(byte[] state, ByteBuffer waitingRequest) {
         if (isClosing || readSwitch.hasEnded() || !carriage.leadsOn()) {
             return false;
         }

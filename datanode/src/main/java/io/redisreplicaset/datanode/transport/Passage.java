@@ -383,7 +383,12 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
             clientHasEnded = true;
-            endRequests();
+            if (isCarried() || state == State.RETURNING) {
+                // As at a master that holds its request: a BLPOP would take an element for nobody.
+                end();
+            } else {
+                endRequests();
+            }
         }
     }
 
@@ -409,7 +414,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (cause instanceof IOException || cause instanceof OutOfMemoryError) {
             ChannelActions.close(ctx);
         } else {
             port.owner().fail(cause);

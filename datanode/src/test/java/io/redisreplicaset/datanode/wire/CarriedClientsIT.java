@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.resp.RespValue;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -185,6 +189,89 @@ final class CarriedClientsIT {
 
             assertThat(unknown.readText()).startsWith("-READONLY").contains("its user is unknown here");
             assertThat(List.of(ofNode, tracking, unknown)).allMatch(client -> client.isClosedWithin(PATIENCE));
+        }
+    }
+
+    /// Its client would go on trusting its copies, and name it by an id that is another one's at the next master.
+    @Test
+    void who_hears_of_invalidations_for_another_connection_is_closed() {
+        try (Wire listener = served("SUBSCRIBE", "__redis__:invalidate");
+                Wire pushed = served("HELLO", "3");
+                Wire _ = served("CLIENT", "TRACKING", "ON", "REDIRECT", pushed.say("CLIENT", "ID"))) {
+            switchOver();
+
+            assertThat(List.of(listener, pushed)).allMatch(client -> client.isClosedWithin(PATIENCE));
+        }
+    }
+
+    @Test
+    void a_migration_that_has_only_its_keys_left_to_delete_does_not_run_again() throws IOException {
+        try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Wire client = served("SET", "k", "v")) {
+            target.setSoTimeout((int) PATIENCE.toMillis());
+            client.send("MIGRATE", "127.0.0.1", Integer.toString(target.getLocalPort()), "k", "0", "60000");
+            try (Socket transfer = target.accept()) {
+                transfer.setSoTimeout((int) PATIENCE.toMillis());
+                assertThat(transfer.getInputStream().read()).isEqualTo('*');
+                doors.holdWrites(master, next());
+                transfer.getOutputStream().write("+OK\r\n+OK\r\n".getBytes(StandardCharsets.US_ASCII));
+                // Each round trip is a turn of the master: one reads the answer, and one acts on it.
+                tell(master, "PING");
+                tell(master, "PING");
+
+                switchOver();
+
+                assertThat(client.isClosedWithin(PATIENCE)).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void a_worker_that_hangs_up_on_its_way_takes_no_job() {
+        Member from = doors.set.node(master);
+        int door = master;
+        try (Wire worker = served("PING")) {
+            worker.send("BLPOP", "jobs", "0");
+            await(() -> tell(master, "INFO", "clients").contains("blocked_clients:1"));
+            doors.holdWrites(master, next());
+            from.peers(List.of());
+            master = next();
+            epoch++;
+            doors.set.all().forEach(each -> each.fence(epoch, MemberSet.COORDINATOR));
+        }
+        try {
+            Member to = doors.set.node(master);
+            to.promote(epoch, MemberSet.COORDINATOR, doors.set.majority(), doors.set.voters());
+            doors.set.node(next()).follow(epoch, to);
+            tell(master, "RPUSH", "jobs", "first");
+
+            from.follow(epoch, to);
+
+            await(() -> doors.passing(door) == 0);
+            assertThat(tell(master, "LLEN", "jobs")).isEqualTo("1");
+        } finally {
+            doors.set.introduce();
+        }
+    }
+
+    /// WAIT would count the replicas of a write that none of them has.
+    @Test
+    void who_has_a_write_that_the_next_master_lacks_is_closed() {
+        try (Wire client = served("PING")) {
+            List<Integer> replicas = List.of(next(), (master + 2) % NODES);
+            Member from = doors.set.node(master);
+            replicas.forEach(node -> tell(node, "CLIENT", "PAUSE", "60000", "WRITE"));
+            long before = from.number("offset");
+            // No reply waits for the quorum, as none does without `Quorum`.
+            client.sendText("CLIENT REPLY SKIP\r\nSET k v\r\n");
+            await(() -> from.number("offset") > before);
+            from.pause(60_000);
+            master = next();
+            doors.set.elect(++epoch, master);
+            replicas.forEach(node -> tell(node, "CLIENT", "UNPAUSE"));
+
+            assertThat(tell(master, "EXISTS", "k")).isEqualTo("0");
+            assertThat(client.readText()).startsWith("-READONLY").contains("last write");
         }
     }
 

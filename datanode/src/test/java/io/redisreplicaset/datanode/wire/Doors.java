@@ -18,7 +18,11 @@ final class Doors implements AutoCloseable {
     final List<Integer> ports = new ArrayList<>();
 
     Doors(Path folder, int nodes, String... directives) throws IOException {
-        set = MemberSet.start(folder, 0);
+        this(folder, nodes, List.of(), directives);
+    }
+
+    Doors(Path folder, int nodes, List<String> jvmOptions, String... directives) throws IOException {
+        set = MemberSet.start(folder, 0, jvmOptions);
         for (int i = 0; i < nodes; i++) {
             ports.add(PeerServer.freePort());
             List<String> all = new ArrayList<>(Arrays.asList(directives));

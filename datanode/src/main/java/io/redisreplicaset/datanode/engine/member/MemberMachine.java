@@ -193,7 +193,7 @@ final class MemberMachine {
     }
 
     private void appendMarker(HistoryMarker marker) {
-        core.pubSub().recent().keepFrom(core.stream().offset(), core.clock().nanos());
+        core.beginsMastership();
         long end = ports().replication().appendMarker(marker);
         appendedOffset = end;
         core.log()

@@ -1,0 +1,78 @@
+package io.redisreplicaset.datanode.wire;
+
+import static io.redisreplicaset.datanode.wire.SentinelClients.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// No client that is carried over takes so much memory that the old master ends.
+final class CarriedOnSmallPodsIT {
+    private static final int SUBSCRIBERS = 12;
+
+    private static Doors pods(Path folder, int bufferMib) throws IOException {
+        List<String> options = List.of(
+                "-Xmx51m", "-Xmn8m", "-XX:MaxDirectMemorySize=" + bufferMib + "m", "-XX:+ExitOnOutOfMemoryError");
+        Doors doors = new Doors(folder, 2, options, "--replicaset-isolation-timeout", "30000");
+        doors.awaitHeartbeats();
+        doors.set.elect(1, 0);
+        doors.set.awaitSynced(0);
+        return doors;
+    }
+
+    private static void hold(Doors doors, Wire client, int bytes, int waiting) {
+        client.send("SET", "k" + waiting, "x".repeat(bytes));
+        try (Wire direct = doors.set.node(0).client()) {
+            await(() -> direct.say("INFO", "clients").contains("blocked_clients:" + waiting));
+        }
+    }
+
+    @Test
+    void large_values_that_are_held_go_along_or_are_refused(@TempDir Path folder) throws IOException {
+        try (Doors doors = pods(folder, 51);
+                Wire largest = doors.client(0);
+                Wire large = doors.client(0)) {
+            List.of(largest, large).forEach(client -> client.say("PING"));
+            doors.holdWrites(0, 1);
+            hold(doors, largest, 12_000_000, 1);
+            hold(doors, large, 6_000_000, 2);
+
+            doors.set.elect(2, 1);
+
+            assertThat(largest.readText()).matches("OK|-READONLY .*");
+            assertThat(large.readText()).isEqualTo("OK");
+        }
+    }
+
+    @Test
+    void subscribers_that_read_nothing_keep_no_more_than_their_messages(@TempDir Path folder) throws IOException {
+        List<Wire> subscribers = new ArrayList<>();
+        try (Doors doors = pods(folder, 32);
+                Wire publisher = doors.set.node(1).client()) {
+            for (int i = 0; i < SUBSCRIBERS; i++) {
+                Socket socket = new Socket();
+                socket.setReceiveBufferSize(4096);
+                subscribers.add(new Wire(socket, doors.ports.getFirst()));
+                subscribers.getLast().say("SUBSCRIBE", "news");
+            }
+            doors.holdWrites(0, 1);
+            doors.set.elect(2, 1);
+            doors.set.awaitSynced(1);
+            await(() -> publisher.say("PUBSUB", "NUMSUB", "news").contains(Integer.toString(SUBSCRIBERS)));
+
+            // More than the kernel keeps for a socket.
+            for (int i = 0; i < 5000; i++) {
+                publisher.say("PUBLISH", "news", "x".repeat(900));
+            }
+
+            assertThat(doors.passing(0)).isEqualTo(SUBSCRIBERS);
+        } finally {
+            subscribers.forEach(Wire::close);
+        }
+    }
+}
