@@ -2,7 +2,9 @@ package io.redisreplicaset.datanode.transport;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -210,7 +212,17 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     /// Queues what the client has sent, and releases it.
     void send(ByteBuf bytes) {
         Channel open = channel();
-        ChannelFuture _ = open.write(bytes, open.voidPromise());
+        ChannelFuture _ = open.write(apart(bytes), open.voidPromise());
+    }
+
+    /// A few bytes that wait for a slow reader would keep the whole buffer of their read, and count only as themselves.
+    private static ByteBuf apart(ByteBuf bytes) {
+        if (!bytes.isDirect() || bytes.readableBytes() >= OwnerLoop.READ_BYTES / 2) {
+            return bytes;
+        }
+        ByteBuf copy = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes));
+        bytes.release();
+        return copy;
     }
 
     boolean takesMore() {
@@ -269,7 +281,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         if (isAbandoned) {
             bytes.release();
         } else {
-            listener.got(kind, bytes);
+            listener.got(kind, apart(bytes));
         }
     }
 
@@ -306,7 +318,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (cause instanceof IOException || cause instanceof OutOfMemoryError) {
             ChannelActions.close(ctx);
         } else {
             owner.fail(cause);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// No client that is carried over takes so much memory that the old master ends.
 final class CarriedOnSmallPodsIT {
-    private static final int SUBSCRIBERS = 12;
+    private static final int SUBSCRIBERS = 16;
 
     private static Doors pods(Path folder, int bufferMib) throws IOException {
         List<String> options = List.of(
@@ -53,7 +53,8 @@ final class CarriedOnSmallPodsIT {
     void subscribers_that_read_nothing_keep_no_more_than_their_messages(@TempDir Path folder) throws IOException {
         List<Wire> subscribers = new ArrayList<>();
         try (Doors doors = pods(folder, 32);
-                Wire publisher = doors.set.node(1).client()) {
+                Wire publisher = doors.set.node(1).client();
+                Wire between = doors.set.node(0).coordinator()) {
             for (int i = 0; i < SUBSCRIBERS; i++) {
                 Socket socket = new Socket();
                 socket.setReceiveBufferSize(4096);
@@ -68,6 +69,8 @@ final class CarriedOnSmallPodsIT {
             // More than the kernel keeps for a socket.
             for (int i = 0; i < 5000; i++) {
                 publisher.say("PUBLISH", "news", "x".repeat(900));
+                // So each message comes in a read of its own.
+                between.say("PING");
             }
 
             assertThat(doors.passing(0)).isEqualTo(SUBSCRIBERS);
