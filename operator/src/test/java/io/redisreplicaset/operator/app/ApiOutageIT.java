@@ -40,7 +40,7 @@ final class ApiOutageIT {
                 .create();
         OperatedSet set = new OperatedSet(client, NAMESPACE);
         var readers = client.services().inNamespace(NAMESPACE).withName("cache-ro");
-        var settings = new OperatorSettings(Set.of(NAMESPACE), "node:1", false, "lease", NAMESPACE, 0);
+        var settings = new OperatorSettings(Set.of(NAMESPACE), "node:1", "operator:1", false, "lease", NAMESPACE, 0);
 
         try (FakeKubelet kubelet = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks);
                 ApiPath path = new ApiPath(client.getConfiguration());

@@ -220,7 +220,7 @@ final class UpgradeIT {
                 .withKubernetesSerialization(ClusterClient.serialization())
                 .build();
         OperatorSettings settings =
-                new OperatorSettings(Set.of(set.namespace()), image, false, "lease", set.namespace(), 0);
+                new OperatorSettings(Set.of(set.namespace()), image, "operator:1", false, "lease", set.namespace(), 0);
         OperatorProcess process = new OperatorProcess(settings, own, "operator");
         process.start();
         return process;

@@ -67,6 +67,7 @@ final class IntentChange {
                 switchoverTo,
                 allowDataLoss,
                 false,
-                intent.upkeep());
+                intent.upkeep(),
+                intent.isRestored());
     }
 }
