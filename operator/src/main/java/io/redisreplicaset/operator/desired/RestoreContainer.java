@@ -10,6 +10,8 @@ import java.util.Optional;
 /// The init container that puts a backup on the disk of a new set's first node. Until it succeeds that node does not
 /// start.
 public final class RestoreContainer {
+    public static final String NAME = "restore";
+
     /// The node that is restored.
     public static final int ORDINAL = 0;
 
@@ -21,7 +23,7 @@ public final class RestoreContainer {
     /// @param pod as [NodePods] makes it. Its revision stays: the pod is not replaced for having been restored
     /// @param image the operator's
     public static Pod addTo(Pod pod, Source source, String image) {
-        ContainerBuilder container = TransferContainer.of("restore", source.store(), true, image)
+        ContainerBuilder container = TransferContainer.of(NAME, source.store(), true, image)
                 .addToArgs("--path=" + source.path(), "--into=" + NodeCommand.DATA_DIRECTORY)
                 .addAllToArgs(
                         source.sha256().map(sum -> "--sha256=" + sum).stream().toList())

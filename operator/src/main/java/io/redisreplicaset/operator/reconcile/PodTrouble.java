@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.redisreplicaset.operator.desired.NodeContainer;
+import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.topology.Trouble;
 import java.util.Optional;
 import java.util.Set;
@@ -50,10 +51,10 @@ final class PodTrouble {
                 .findFirst();
     }
 
-    /// An init container is ready once it has done its work.
+    /// What the restore says is as good as the node's own word.
     private static Optional<Trouble> unprepared(PodStatus status) {
         return status.getInitContainerStatuses().stream()
-                .filter(container -> !Boolean.TRUE.equals(container.getReady()))
+                .filter(container -> RestoreContainer.NAME.equals(container.getName()) && !isDone(container))
                 .flatMap(container -> notRunning(container).stream())
                 .findFirst();
     }

@@ -235,7 +235,9 @@ final class ImportIT {
                 .withKubernetesSerialization(ClusterClient.serialization())
                 .build();
         OperatorProcess process = new OperatorProcess(
-                new OperatorSettings(Set.of(NAMESPACE), "node:1", "operator:1", false, "lease", NAMESPACE, 0), own, name);
+                new OperatorSettings(Set.of(NAMESPACE), "node:1", "operator:1", false, "lease", NAMESPACE, 0),
+                own,
+                name);
         process.start();
         return process;
     }

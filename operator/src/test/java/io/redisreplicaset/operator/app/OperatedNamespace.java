@@ -34,8 +34,8 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
                         as.apply(new ConfigBuilder(client.getConfiguration())).build())
                 .withKubernetesSerialization(ClusterClient.serialization())
                 .build();
-        OperatorProcess operator =
-                new OperatorProcess(new OperatorSettings(Set.of(name), "node:1", "operator:1", false, "lease", name, 0), own, name);
+        OperatorProcess operator = new OperatorProcess(
+                new OperatorSettings(Set.of(name), "node:1", "operator:1", false, "lease", name, 0), own, name);
         operator.start();
         return new OperatedNamespace(
                 new OperatedSet(client, name), new FakeKubelet(client, name, RealNode.PROGRAM, disks), operator);

@@ -188,7 +188,9 @@ final class PlannedChangesBench {
                 .withKubernetesSerialization(ClusterClient.serialization())
                 .build();
         OperatorProcess process = new OperatorProcess(
-                new OperatorSettings(Set.of(NAMESPACE), "node:1", "operator:1", false, "lease", NAMESPACE, 0), own, "operator");
+                new OperatorSettings(Set.of(NAMESPACE), "node:1", "operator:1", false, "lease", NAMESPACE, 0),
+                own,
+                "operator");
         process.start();
         return process;
     }
