@@ -1434,6 +1434,71 @@ spec:
                 - fieldPath: .announcedHost
                   message: "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address"
                   rule: "!has(self.announcedHost) || (self.type != 'ClusterIP' && self.announcedHost.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|^[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}$'))"
+              source:
+                description: "A Redis, a Valkey or another set that this one follows, read-only, until the annotation redisreplicaset.io/cutover. A set that holds data keeps them until a person gives them up."
+                properties:
+                  host:
+                    description: "Name or address of the source's master, without a port. The nodes connect to it, the operator does not."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                    type: string
+                  port:
+                    default: 6379
+                    description: Its port.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  secretRef:
+                    description: "A Secret of the same namespace that holds the password. Default: no login."
+                    properties:
+                      key:
+                        default: password
+                        description: Key of the Secret whose value is the password.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      name:
+                        description: Name of the Secret.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  tls:
+                    description: "TLS to the source; {} is enough for a certificate of a public CA."
+                    properties:
+                      caSecretName:
+                        description: "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs that the node's Java knows."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      secretName:
+                        description: "A Secret with tls.crt and tls.key, for a source that asks clients for a certificate."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      serverName:
+                        description: "The name that the source's certificate must have. Default: host."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^([A-Za-z0-9][-A-Za-z0-9._]*|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)$"
+                        type: string
+                    type: object
+                  username:
+                    description: "The ACL user to log in as. Default: the user `default`."
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                required:
+                - host
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .username
+                  message: "needs secretRef, the Secret of its password"
+                  rule: '!has(self.username) || has(self.secretRef)'
               terminationGracePeriodSeconds:
                 default: 30
                 description: How long a node that is told to stop may take to hand over mastership and to save its data.
@@ -1612,6 +1677,9 @@ spec:
             - fieldPath: .bootstrap
               message: only a new set is restored
               rule: '!has(self.bootstrap) || has(oldSelf.bootstrap)'
+            - fieldPath: .bootstrap
+              message: "a set begins with a backup or with a VolumeSnapshot, not with both"
+              rule: '!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)'
             - fieldPath: .replicas
               message: "a hibernated set needs its voters to wake up: scale it down afterwards"
               rule: '!oldSelf.hibernated || self.replicas >= oldSelf.replicas'
@@ -1777,6 +1845,7 @@ spec:
                       - Ready
                       - ReplicationHealthy
                       - Restored
+                      - SourceLinked
                       - StorageReady
                       - TlsReady
                       type: string

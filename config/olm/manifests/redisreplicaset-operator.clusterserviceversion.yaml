@@ -47,6 +47,11 @@ spec:
       displayName: RedisReplicaSet
       description: "A set of data nodes that hold the same data: one master, and the\
         \ replicas that follow it."
+    - name: redisreplicasetbackups.redisreplicaset.io
+      version: v1alpha1
+      kind: RedisReplicaSetBackup
+      displayName: RedisReplicaSetBackup
+      description: One backup of a RedisReplicaSet. Deleting it removes no file.
   install:
     strategy: deployment
     spec:
@@ -100,6 +105,29 @@ spec:
           - patch
           - watch
         - apiGroups:
+          - redisreplicaset.io
+          resources:
+          - redisreplicasetbackups
+          verbs:
+          - create
+          - delete
+          - get
+          - list
+          - watch
+        - apiGroups:
+          - redisreplicaset.io
+          resources:
+          - redisreplicasetbackups/status
+          verbs:
+          - update
+        - apiGroups:
+          - batch
+          resources:
+          - jobs
+          verbs:
+          - create
+          - get
+        - apiGroups:
           - discovery.k8s.io
           resources:
           - endpointslices
@@ -109,6 +137,13 @@ spec:
           - list
           - update
           - watch
+        - apiGroups:
+          - snapshot.storage.k8s.io
+          resources:
+          - volumesnapshots
+          verbs:
+          - create
+          - get
         - apiGroups:
           - policy
           resources:
@@ -210,6 +245,7 @@ spec:
                 - operator
                 - --data-node-image=docker.io/redisreplicaset/node:0.1.0-SNAPSHOT
                 - --leader-election-lease=redisreplicaset-operator
+                - --operator-image=docker.io/redisreplicaset/operator:0.1.0-SNAPSHOT
                 env:
                 - name: JDK_JAVA_OPTIONS
                   value: -XX:MinRAMPercentage=42 -XX:MaxRAMPercentage=50

@@ -4,7 +4,7 @@
   metadata:
     generation: 2
     name: "cache"
-    uid: "300b7918-42b4-46cd-b475-67bede778989"
+    uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
   spec:
     replicas: 3
     durability: "QuorumFsync"
@@ -18,7 +18,7 @@
       size: "1Gi"
       reclaimPolicy: "Retain"
     podLabels:
-      seen: "upgraded-1"
+      seen: "look-b271ce71-b1c4-4c3d-a0b1-be2ee7d589ca"
     terminationGracePeriodSeconds: 30
     paused: false
     hibernated: false
@@ -43,16 +43,16 @@
     targetedEpoch: 1
     rootEpoch: 1
     master: "cache-0"
-    masterNodeId: "72f2b1f20c958ac25eda423a09d2eb16a4b501be"
+    masterNodeId: "dda5b094a69324748ac200a7c3428b56e3bbee3e"
     masterEpoch: 1
-    masterSince: "2026-12-25T22:00:29.933511595Z"
+    masterSince: "2026-12-25T23:05:26.465383591Z"
     voters:
       members:
-      - nodeId: "72f2b1f20c958ac25eda423a09d2eb16a4b501be"
+      - nodeId: "dda5b094a69324748ac200a7c3428b56e3bbee3e"
         name: "cache-0"
-      - nodeId: "991cc537f3a4596c6ef490dd5fc8b60f148e7e53"
+      - nodeId: "ac853ee60da6f039301273f2f5c8f1ecad7047e0"
         name: "cache-1"
-      - nodeId: "3d3e4888c93cad4365aa2cda2afea2d5136b14a7"
+      - nodeId: "3612a985dfcfed5e34db731131282654f21d0dd9"
         name: "cache-2"
       writeQuorum: 2
     failovers: 0
@@ -67,8 +67,8 @@
       linkStatus: "none"
       intact: true
       revision: "0a249429a6"
-      nodeId: "72f2b1f20c958ac25eda423a09d2eb16a4b501be"
-      runId: "93c190b521e4107b25d9c814d0b264ce03a0d0f9"
+      nodeId: "dda5b094a69324748ac200a7c3428b56e3bbee3e"
+      runId: "3d549d858c47588ee2a2e3a63c685f91be2a3d7f"
     - name: "cache-1"
       role: "replica"
       upstream: "cache-0"
@@ -76,8 +76,8 @@
       linkStatus: "up"
       intact: true
       revision: "0a249429a6"
-      nodeId: "991cc537f3a4596c6ef490dd5fc8b60f148e7e53"
-      runId: "fafefd7aee846c0cd2ee3fe50b47d1548aafd1c5"
+      nodeId: "ac853ee60da6f039301273f2f5c8f1ecad7047e0"
+      runId: "cf83fc673757190e93d94b22d3c4641c7e57fa3c"
     - name: "cache-2"
       role: "replica"
       upstream: "cache-0"
@@ -85,68 +85,68 @@
       linkStatus: "up"
       intact: true
       revision: "0a249429a6"
-      nodeId: "3d3e4888c93cad4365aa2cda2afea2d5136b14a7"
-      runId: "766dab163da09b1c1572007d98e430eaea4f30a1"
+      nodeId: "3612a985dfcfed5e34db731131282654f21d0dd9"
+      runId: "4fd50db67aa16e69c2bc080c0234936a8f285590"
     conditions:
     - type: "Accepted"
       status: "True"
       reason: "Valid"
       message: "The spec is valid"
-      lastTransitionTime: "2026-12-25T22:00:16.526581426Z"
+      lastTransitionTime: "2026-12-25T23:05:20.770998229Z"
       observedGeneration: 2
     - type: "Ready"
       status: "True"
       reason: "AllNodesReady"
       message: "3 of 3 nodes are ready"
-      lastTransitionTime: "2026-12-25T22:00:31.911348338Z"
+      lastTransitionTime: "2026-12-25T23:05:27.003332668Z"
       observedGeneration: 2
     - type: "MasterAvailable"
       status: "True"
       reason: "MasterServes"
       message: "cache-0 is master of epoch 1"
-      lastTransitionTime: "2026-12-25T22:00:31.346366293Z"
+      lastTransitionTime: "2026-12-25T23:05:26.921150270Z"
       observedGeneration: 2
     - type: "ReplicationHealthy"
       status: "True"
       reason: "AllReplicasSynced"
       message: "2 replicas hold the master's history and follow it"
-      lastTransitionTime: "2026-12-25T22:00:31.911348338Z"
+      lastTransitionTime: "2026-12-25T23:05:27.003332668Z"
       observedGeneration: 2
     - type: "QuorumMet"
       status: "True"
       reason: "VotersAnswer"
       message: "3 of 3 voters answer, 2 are needed"
-      lastTransitionTime: "2026-12-25T22:00:31.346366293Z"
+      lastTransitionTime: "2026-12-25T23:05:26.921150270Z"
       observedGeneration: 2
     - type: "Progressing"
       status: "False"
       reason: "AtRest"
       message: "3 of 3 nodes serve"
-      lastTransitionTime: "2026-12-25T22:00:31.911348338Z"
+      lastTransitionTime: "2026-12-25T23:05:26.921150270Z"
       observedGeneration: 2
     - type: "DataLossRisk"
       status: "False"
       reason: "NoRisk"
       message: "Nothing waits for a person's decision"
-      lastTransitionTime: "2026-12-25T22:00:16.526581426Z"
+      lastTransitionTime: "2026-12-25T23:05:20.770998229Z"
       observedGeneration: 2
     - type: "Paused"
       status: "False"
       reason: "NotPaused"
       message: "The operator looks after the set"
-      lastTransitionTime: "2026-12-25T22:00:16.526581426Z"
+      lastTransitionTime: "2026-12-25T23:05:20.770998229Z"
       observedGeneration: 2
     - type: "ConfigApplied"
       status: "True"
       reason: "ConfigApplied"
       message: "The nodes that serve have the wanted settings, users and passwords"
-      lastTransitionTime: "2026-12-25T22:00:16.526581426Z"
+      lastTransitionTime: "2026-12-25T23:05:20.770998229Z"
       observedGeneration: 2
     - type: "StorageReady"
       status: "True"
       reason: "VolumesHaveRoom"
       message: "No volume is known to be nearly full or too small"
-      lastTransitionTime: "2026-12-25T22:00:16.526581426Z"
+      lastTransitionTime: "2026-12-25T23:05:20.770998229Z"
       observedGeneration: 2
 - apiVersion: "v1"
   kind: "Secret"
@@ -165,10 +165,10 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "7cb99fe1-85fe-44b5-b255-3c24def26d33"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "273e1260-df31-4a5d-a880-da11dcdbfefd"
   data:
-    password: "bFJseHhiYUdkUlhiWnRJV1ZSR2JJd0dPUGpDV3dXQldCZGlmcU9ndg=="
+    password: "UldERE82YVRWR2czQmRxZWxLVDRSMjVSVXdVdXJ1Y1d4VmtPRTNjcw=="
   type: "Opaque"
 - apiVersion: "v1"
   kind: "Secret"
@@ -187,16 +187,16 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "8832e7b6-959b-4342-bd2a-d43b6750edcc"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "a9f80be1-3d47-4293-a0f3-da87981c555a"
   data:
     host: "Y2FjaGUudXBncmFkZWQtMS5zdmM="
-    password: "bFJseHhiYUdkUlhiWnRJV1ZSR2JJd0dPUGpDV3dXQldCZGlmcU9ndg=="
+    password: "UldERE82YVRWR2czQmRxZWxLVDRSMjVSVXdVdXJ1Y1d4VmtPRTNjcw=="
     port: "NjM3OQ=="
     provider: "cmVkaXNyZXBsaWNhc2V0Lmlv"
     sentinels: "Y2FjaGUtc2VudGluZWwudXBncmFkZWQtMS5zdmM6MjYzNzk="
     type: "cmVkaXM="
-    uri: "cmVkaXM6Ly9kZWZhdWx0OmxSbHh4YmFHZFJYYlp0SVdWUkdiSXdHT1BqQ1d3V0JXQmRpZnFPZ3ZAY2FjaGUudXBncmFkZWQtMS5zdmM6NjM3OQ=="
+    uri: "cmVkaXM6Ly9kZWZhdWx0OlJXRERPNmFUVkdnM0JkcWVsS1Q0UjI1UlV3VXVydWNXeFZrT0UzY3NAY2FjaGUudXBncmFkZWQtMS5zdmM6NjM3OQ=="
     username: "ZGVmYXVsdA=="
   type: "servicebinding.io/redis"
 - apiVersion: "v1"
@@ -216,10 +216,10 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "3e3cc443-2fcc-40a8-a1f3-850e450a2a90"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "d6396fde-345e-4c2f-becf-47bc5aa4287f"
   data:
-    password: "WmFkaGNiN0ZBVzh4YWtJOHhwaEZEbnMzd3hneUV5ODJFT3gxWW5sRw=="
+    password: "M2YwdGZ5cmpqSVBQampaNFFjRGFlTkZqT29zNWdPZHA5TlVtaG5yYQ=="
   type: "Opaque"
 - apiVersion: "v1"
   kind: "Secret"
@@ -238,16 +238,16 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "1d0c21da-6170-413c-bc72-df77db55abed"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "887b8950-7806-4dd4-97b8-11984d6dfc2e"
   data:
-    profile: "c2VyaWFsIDE3OTgyMzYwMTYwMTYKdXNlciBkZWZhdWx0IH4qICYqICtAYWxsCnBhc3N3b3JkIGRlZmF1bHQgZWRkMDBlZjZiM2MyM2FmNzlmNmYxNjFiYzVhMTc4NDU4MWM3YWIyYWExNGQ3N2VhODU5MzdhZTUwN2JmZTA5YQpzZXQtcGFzc3dvcmQgV21Ga2FHTmlOMFpCVnpoNFlXdEpPSGh3YUVaRWJuTXpkM2huZVVWNU9ESkZUM2d4V1c1c1J3PT0KZW5kCg=="
+    profile: "c2VyaWFsIDE3OTgyMzk5MjA0NjkKdXNlciBkZWZhdWx0IH4qICYqICtAYWxsCnBhc3N3b3JkIGRlZmF1bHQgODAxOGU3NjhjYzU1ODQ2YmU2ZjlmYjVhZDhmODk0ODM4MjVkYTRlZDIwYWVhNjAwMWE5NTVjMjQyZDI1MzMwOApzZXQtcGFzc3dvcmQgTTJZd2RHWjVjbXBxU1ZCUWFtcGFORkZqUkdGbFRrWnFUMjl6TldkUFpIQTVUbFZ0YUc1eVlRPT0KZW5kCg=="
   type: "Opaque"
 - apiVersion: "v1"
   kind: "PersistentVolumeClaim"
   metadata:
     annotations:
-      redisreplicaset.io/set-id: "300b7918-42b4-46cd-b475-67bede778989"
+      redisreplicaset.io/set-id: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
     finalizers:
     - "kubernetes.io/pvc-protection"
     labels:
@@ -259,7 +259,7 @@
       redisreplicaset.io/node: "cache-0"
       redisreplicaset.io/set: "cache"
     name: "data-cache-0"
-    uid: "2d62b77e-8b5b-4cc3-bc36-e58ca0c2778b"
+    uid: "f19eabb9-4ca9-4566-a517-14c0762eed3a"
   spec:
     accessModes:
     - "ReadWriteOnce"
@@ -273,7 +273,7 @@
   kind: "PersistentVolumeClaim"
   metadata:
     annotations:
-      redisreplicaset.io/set-id: "300b7918-42b4-46cd-b475-67bede778989"
+      redisreplicaset.io/set-id: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
     finalizers:
     - "kubernetes.io/pvc-protection"
     labels:
@@ -285,7 +285,7 @@
       redisreplicaset.io/node: "cache-1"
       redisreplicaset.io/set: "cache"
     name: "data-cache-1"
-    uid: "ed1cbce0-2afc-469d-a438-f04020ee5591"
+    uid: "9c52cd9c-9cd6-468c-b0bd-c39b32f24483"
   spec:
     accessModes:
     - "ReadWriteOnce"
@@ -299,7 +299,7 @@
   kind: "PersistentVolumeClaim"
   metadata:
     annotations:
-      redisreplicaset.io/set-id: "300b7918-42b4-46cd-b475-67bede778989"
+      redisreplicaset.io/set-id: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
     finalizers:
     - "kubernetes.io/pvc-protection"
     labels:
@@ -311,7 +311,7 @@
       redisreplicaset.io/node: "cache-2"
       redisreplicaset.io/set: "cache"
     name: "data-cache-2"
-    uid: "62a6bd23-95fa-4d16-b2e9-0ff61b89d89d"
+    uid: "8ce9fa43-b722-4094-9866-05fe5620a062"
   spec:
     accessModes:
     - "ReadWriteOnce"
@@ -337,7 +337,7 @@
       redisreplicaset.io/revision: "0a249429a6"
       redisreplicaset.io/role: "master"
       redisreplicaset.io/set: "cache"
-      seen: "upgraded-1"
+      seen: "look-b271ce71-b1c4-4c3d-a0b1-be2ee7d589ca"
     name: "cache-0"
     ownerReferences:
     - apiVersion: "redisreplicaset.io/v1alpha1"
@@ -345,8 +345,8 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "539e17ad-9b5e-4fe2-abfb-cc3b767583ad"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "887db312-c3c4-4e79-8902-c379285cf487"
   spec:
     automountServiceAccountToken: false
     containers:
@@ -358,7 +358,7 @@
       - "--admin-port"
       - "9121"
       - "--replicaset-id"
-      - "300b7918-42b4-46cd-b475-67bede778989"
+      - "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
       - "--replicaset-master-port"
       - "6378"
       - "--replicaset-sentinel-port"
@@ -516,7 +516,7 @@
     - status: "True"
       type: "Ready"
     containerStatuses:
-    - containerID: "process://28948"
+    - containerID: "process://8414"
       image: "node"
       imageID: "node"
       lastState: {}
@@ -545,7 +545,7 @@
       redisreplicaset.io/revision: "0a249429a6"
       redisreplicaset.io/role: "replica"
       redisreplicaset.io/set: "cache"
-      seen: "upgraded-1"
+      seen: "look-b271ce71-b1c4-4c3d-a0b1-be2ee7d589ca"
     name: "cache-1"
     ownerReferences:
     - apiVersion: "redisreplicaset.io/v1alpha1"
@@ -553,8 +553,8 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "12c0308b-b1f2-4ee6-8f76-6d4294c17b96"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "29bdb383-b975-4f19-a593-4a7a7ec709bf"
   spec:
     automountServiceAccountToken: false
     containers:
@@ -566,7 +566,7 @@
       - "--admin-port"
       - "9121"
       - "--replicaset-id"
-      - "300b7918-42b4-46cd-b475-67bede778989"
+      - "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
       - "--replicaset-master-port"
       - "6378"
       - "--replicaset-sentinel-port"
@@ -724,7 +724,7 @@
     - status: "True"
       type: "Ready"
     containerStatuses:
-    - containerID: "process://28961"
+    - containerID: "process://8431"
       image: "node"
       imageID: "node"
       lastState: {}
@@ -753,7 +753,7 @@
       redisreplicaset.io/revision: "0a249429a6"
       redisreplicaset.io/role: "replica"
       redisreplicaset.io/set: "cache"
-      seen: "upgraded-1"
+      seen: "look-b271ce71-b1c4-4c3d-a0b1-be2ee7d589ca"
     name: "cache-2"
     ownerReferences:
     - apiVersion: "redisreplicaset.io/v1alpha1"
@@ -761,8 +761,8 @@
       blockOwnerDeletion: true
       controller: true
       name: "cache"
-      uid: "300b7918-42b4-46cd-b475-67bede778989"
-    uid: "74abb2a7-d029-4b0e-814c-e73f83aa9721"
+      uid: "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
+    uid: "89d333b5-3a62-4fac-af53-cae5009f1b71"
   spec:
     automountServiceAccountToken: false
     containers:
@@ -774,7 +774,7 @@
       - "--admin-port"
       - "9121"
       - "--replicaset-id"
-      - "300b7918-42b4-46cd-b475-67bede778989"
+      - "0cf3b486-e4da-4bb6-b24b-ed11440a8e89"
       - "--replicaset-master-port"
       - "6378"
       - "--replicaset-sentinel-port"
@@ -932,7 +932,7 @@
     - status: "True"
       type: "Ready"
     containerStatuses:
-    - containerID: "process://29001"
+    - containerID: "process://8449"
       image: "node"
       imageID: "node"
       lastState: {}
