@@ -110,7 +110,8 @@ public final class SourceSide {
     }
 
     /// Closes writes for good, for a set that has followed this one.
-    public Outcome yieldWrites() {
+    /// @param isFollowed a replica that is no member is attached: without one, nobody could take the writes over
+    public Outcome yieldWrites(boolean isFollowed) {
         if (!node.isMaster()) {
             return notMaster();
         }
@@ -118,6 +119,9 @@ public final class SourceSide {
             return new Refused("ERR This set follows a source itself");
         }
         boolean hasYielded = stage().equals(Optional.of(SourceStage.YIELDED));
+        if (!hasYielded && !isFollowed) {
+            return new Refused("ERR No other set follows this one");
+        }
         return new Accepted(hasYielded ? List.of() : enter(SourceStage.YIELDED, Optional.empty()));
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.text.Ascii;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,7 @@ final class SourceSideTest {
         assertThat(master.node.writeVerdict(master.now)).isInstanceOf(WriteVerdict.Refuse.class);
         assertThat(master.node.masterRoute(master.now)).isEqualTo(new MasterRoute.Here());
         assertThat(error(side.end())).contains("only a cut-over");
-        assertThat(error(side.yieldWrites())).contains("follows a source itself");
+        assertThat(error(side.yieldWrites(true))).contains("follows a source itself");
     }
 
     @Test
@@ -71,7 +72,9 @@ final class SourceSideTest {
     void a_yield_is_settled_when_a_quorum_has_it_and_holds_up_no_reply_before_it() {
         master.write();
         long written = master.offset;
-        master.accept(side.yieldWrites());
+        assertThat(error(side.yieldWrites(false))).contains("No other set follows");
+        master.accept(side.yieldWrites(true));
+        assertThat(side.yieldWrites(false)).isEqualTo(new Outcome.Accepted(List.of()));
 
         master.carryOut(master.node.acked(ONE, 1, written));
         assertThat(master.node.repliesReleasedUpToOffset()).isEqualTo(written);

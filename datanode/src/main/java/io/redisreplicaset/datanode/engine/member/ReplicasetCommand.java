@@ -108,7 +108,7 @@ final class ReplicasetCommand implements MembershipControl {
             }
             case "yield" -> {
                 require(in, 2, 2);
-                source().yieldWrites();
+                source().yieldWrites(in);
                 in.reply().ok();
             }
             case "heartbeat" -> heartbeat(in, nowNanos);

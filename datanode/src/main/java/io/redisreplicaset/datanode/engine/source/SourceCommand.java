@@ -58,8 +58,9 @@ public final class SourceCommand {
     }
 
     /// For the master of a set that follows this one.
-    public void yieldWrites() {
-        settle(member.side().yieldWrites());
+    public void yieldWrites(Invocation in) {
+        boolean isFollowed = in.node().clients().all().stream().anyMatch(each -> each.isReplica() && !each.isControl());
+        settle(member.side().yieldWrites(isFollowed));
     }
 
     private void change(Outcome outcome) {
