@@ -11,12 +11,15 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.desired.BackupNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The next step of one backup.
 ///
@@ -60,9 +63,21 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
         if (node.isEmpty()) {
             return await("The set has no master that serves: " + Objects.toString(ofSet.phaseReason(), "it is new"));
         }
+        if (awaitsCopy(ofSet.source())) {
+            return await("The set has no copy of its source yet");
+        }
         BackupStatus begun = status().withNextAttempt(own.get().getMetadata().getUid(), node.get(), store.get(), now);
         return new BackupStep.Write(
                 begun.in(BackupPhase.RUNNING, taking(begun), now), Optional.of(Reason.BACKUP_STARTED));
+    }
+
+    /// Backups of nothing would count as good ones, and push those out that hold something. Only a copy can lag.
+    private static boolean awaitsCopy(@Nullable SourceStatus source) {
+        return source != null
+                && source.lagSeconds() == null
+                && (source.state() == SourceState.CONNECTING
+                        || source.state() == SourceState.COPYING
+                        || source.state() == SourceState.FAILING);
     }
 
     /// A replica that is in sync, by choice not that of the attempt before; the master only where there is none.

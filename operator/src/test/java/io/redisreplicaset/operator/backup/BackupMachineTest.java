@@ -11,6 +11,8 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.IngressPolicy;
 import io.redisreplicaset.operator.desired.Labels;
@@ -141,5 +143,21 @@ final class BackupMachineTest {
                         .getFrom())
                 .map(peer -> peer.getPodSelector().getMatchLabels())
                 .anyMatch(wanted -> !wanted.isEmpty() && labels.entrySet().containsAll(wanted.entrySet()));
+    }
+
+    @Test
+    void a_set_is_not_backed_up_before_it_has_a_copy_of_its_source() {
+        RedisReplicaSet own = set.orElseThrow();
+        backup.setStatus(BackupStatus.NEW);
+
+        own.setStatus(own.getStatus().toBuilder()
+                .source(new SourceStatus(SourceState.FAILING, null, "a"))
+                .build());
+        assertThat(after(NO_JOB).phase()).isEqualTo(BackupPhase.PENDING);
+
+        own.setStatus(own.getStatus().toBuilder()
+                .source(new SourceStatus(SourceState.FAILING, 5L, "a"))
+                .build());
+        assertThat(after(NO_JOB).phase()).isEqualTo(BackupPhase.RUNNING);
     }
 }
