@@ -73,7 +73,7 @@ public final class SourceKeeper {
                     .orElse(Turn.NOTHING);
         }
         SourceReport report = master.get().source();
-        boolean holdsData = !master.get().history().empty();
+        boolean holdsData = !master.get().history().empty() || SourceStanding.wasInUse(before);
         Optional<String> usedUp = carryOut(new SourcePlanner(wish, report, holdsData).next(), view);
         Optional<SourceStanding> standing = SourceStanding.of(
                 wish, report, holdsData, refused.map(Refused::why).orElse(""));

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// What the master is to be told about the source. Whatever could cost data, the master checks again itself: this may
 /// be an operator whose knowledge is old.
 ///
-/// @param holdsData the master has keys or functions
+/// @param holdsData the master has keys or functions, or the set was in use before
 public record SourcePlanner(SourceWish wish, SourceReport report, boolean holdsData) {
 
     public SourcePlan next() {

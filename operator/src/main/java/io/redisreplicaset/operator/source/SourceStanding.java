@@ -35,6 +35,11 @@ public record SourceStanding(SourceState state, String message, OptionalLong lag
         };
     }
 
+    /// A set that was in use stays so when it is empty for once, as a queue is, or a cache that has lost all its pods.
+    public static boolean wasInUse(@Nullable SourceStatus before) {
+        return before != null && (before.state() == SourceState.HOLDS_DATA || before.state() == SourceState.CUT_OVER);
+    }
+
     /// While no master says anything. Empty where what was said before still holds.
     public static Optional<SourceStanding> withoutMaster(SourceWish wish, @Nullable SourceStatus before) {
         SourceState last = before == null ? null : before.state();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.SourceSpec;
 import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.source.SourcePlan.Order;
 import io.redisreplicaset.operator.source.SourcePlan.Withdraw;
 import io.redisreplicaset.operator.topology.SourceReport;
@@ -162,5 +163,13 @@ final class SourcePlannerTest {
     private static String token(SourceSpec source, String password, String version) {
         SourceAccess found = SourceAccess.of(source, (_, _) -> Optional.of(new SourceAccess.Entry(password, version)));
         return ((SourceAccess.Known) found).token();
+    }
+
+    @Test
+    void a_set_that_was_in_use_is_not_taken_for_a_new_one_when_it_is_empty() {
+        assertThat(SourceStanding.wasInUse(null)).isFalse();
+        assertThat(SourceState.values())
+                .filteredOn(state -> SourceStanding.wasInUse(new SourceStatus(state, null, null)))
+                .containsExactlyInAnyOrder(SourceState.HOLDS_DATA, SourceState.CUT_OVER);
     }
 }
