@@ -30,7 +30,7 @@ final class ReplicaChoice {
         return candidates(group)
                 .filter(replica -> group.self.since(replica.reportedAt) <= MAX_REPORT_AGE_MILLIS)
                 .min(Comparator.<Server>comparingLong(replica -> replica.failedPromotionAt)
-                        .thenComparing(replica -> replica.pulse.isLoading || replica.report.isMaster())
+                        .thenComparing(replica -> replica.pulse.isLoading || replica.isStrayMaster())
                         .thenComparing(replica -> followsStranger(group, replica))
                         .thenComparingLong(replica -> replica.report.priority())
                         .thenComparingLong(replica -> -replica.report.offset())

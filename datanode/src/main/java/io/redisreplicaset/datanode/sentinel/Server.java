@@ -26,6 +26,7 @@ final class Server extends Instance {
     private long askedOnConnection;
     private boolean awaitsInfo;
     private long rebootedAt = Self.NEVER;
+    private long promotedAt = Self.NEVER;
     private long scriptKilledAt = Self.NEVER;
 
     Server(Group group, Address address, boolean isMaster) {
@@ -145,8 +146,12 @@ final class Server extends Instance {
     }
 
     private void noteChanges(ServerReport next) {
+        if (report.runId().equals(next.runId()) && next.isMaster() && follows(group.master)) {
+            promotedAt = self.now;
+        }
         if (!report.runId().isEmpty() && !report.runId().equals(next.runId())) {
             rebootedAt = self.now;
+            promotedAt = Self.NEVER;
             group.note("+reboot", label());
         }
         if (report.isMaster() != next.isMaster()) {
@@ -157,6 +162,12 @@ final class Server extends Instance {
         if (!report.upstream().equals(next.upstream())) {
             upstreamSince = self.now;
         }
+    }
+
+    /// A master among the replicas counts a history of its own. But not one that has left the group's master only since
+    /// that is silent: a leader has promoted it, and has died before it could tell.
+    boolean isStrayMaster() {
+        return report.isMaster() && promotedAt < group.master.pulse.aliveAt;
     }
 
     /// A replica that is a master, or follows another one, may know better than this Sentinel. So it is left alone for

@@ -65,7 +65,7 @@ record ServerReport(
                 field.apply("master_link_status").equals("up"),
                 Math.clamp(downSeconds, 0, Period.LONGEST_MILLIS) * 1000,
                 toldPriority < 0 ? priority : toldPriority,
-                Math.max(0, Fields.natural(field.apply("slave_repl_offset"))),
+                Math.max(0, Fields.natural(field.apply(role + "_repl_offset"))),
                 !field.apply("replica_announced").equals("0")));
     }
 

@@ -249,4 +249,29 @@ final class SentinelMachineTest {
         named.restart();
         assertThat(named.ask("config get resolve-hostnames")).contains("yes");
     }
+
+    @Test
+    void a_replica_that_a_dead_leader_has_promoted_is_chosen_again_and_not_one_that_lags() {
+        SimServer ahead = world.servers.get(2);
+        ahead.offset = 200;
+        master.kill();
+        ahead.upstream = 0;
+
+        world.run(5000);
+
+        assertThat(sentinel.master()).isEqualTo(ahead.port);
+    }
+
+    @Test
+    void a_replica_that_comes_back_as_a_master_counts_another_history_and_comes_last() {
+        SimServer stranger = world.servers.get(2);
+        stranger.offset = 200;
+        master.kill();
+        stranger.upstream = 0;
+        stranger.start();
+
+        world.run(5000);
+
+        assertThat(sentinel.master()).isEqualTo(6381);
+    }
 }

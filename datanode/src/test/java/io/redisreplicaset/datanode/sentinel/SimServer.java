@@ -67,6 +67,7 @@ final class SimServer extends World.Party {
     private String info() {
         StringBuilder text = new StringBuilder("run_id:" + port + "a".repeat(32) + (1000 + starts) + "\r\n");
         text.append(upstream == 0 ? "role:master\r\n" : "role:slave\r\n");
+        text.append("master_repl_offset:" + offset + "\r\n");
         for (SimServer other : world.servers) {
             boolean isReached = other.isUp && other.side == side;
             if (other.upstream == port && isReached) {
