@@ -28,6 +28,9 @@ final class Gossip {
                 if (hello.configEpoch() > group.configEpoch && self.names.admits(hello.master())) {
                     adopt(group, hello);
                 }
+            } else if (group != null && hello.configEpoch() > self.epoch && !group.master.isAt(hello.master())) {
+                // A redis-sentinel follows any epoch, so the failover may be a real one.
+                group.disputedAt = self.now;
             }
         });
     }

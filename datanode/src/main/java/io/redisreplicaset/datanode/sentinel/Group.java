@@ -33,6 +33,9 @@ final class Group {
     /// The epoch of the failover that made the master; 0 for one that a person named.
     long configEpoch;
 
+    /// When a hello last named another master, by an epoch too far ahead to be adopted.
+    long disputedAt = Self.NEVER;
+
     @Nullable
     Failover failover;
 
@@ -118,6 +121,7 @@ final class Group {
     /// Whether replicas may be sent to the master with a good conscience.
     boolean hasSoundMaster() {
         return failover == null
+                && self.since(disputedAt) > 4 * self.millis(Period.PUBLISH_PERIOD)
                 && !master.isDown
                 && master.pulse.link.isOpen()
                 && master.report.isMaster()

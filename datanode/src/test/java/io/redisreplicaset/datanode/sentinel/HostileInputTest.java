@@ -128,4 +128,20 @@ final class HostileInputTest {
         assertThat(world.story()).contains("+try-failover");
         assertThat(world.leaders).isEmpty();
     }
+
+    @Test
+    void while_others_name_another_master_in_an_epoch_out_of_reach_no_server_is_converted() {
+        SimServer theirs = world.servers.get(1);
+        theirs.upstream = 0;
+        long far = 1L << 50;
+
+        for (int second = 0; second < 30; second++) {
+            theirs.publish("10.0.0.9,26379," + STRANGER + "," + far + ",m,10.0.0.1,6381," + far);
+            world.run(1000);
+        }
+        assertThat(theirs.upstream).isZero();
+
+        world.run(30_000);
+        assertThat(theirs.upstream).isEqualTo(6380);
+    }
 }
