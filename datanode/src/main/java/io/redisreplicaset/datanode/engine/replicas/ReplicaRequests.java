@@ -49,9 +49,8 @@ public final class ReplicaRequests {
         peer.knowsFieldTimes |= bySync || peer.wantsSnapshotOnly;
         if (roster.isTooOld(peer)) {
             // Any Redis shows these words in its log, keeps what it has, and asks again a second later.
-            throw new ErrorReply(
-                    "NOMASTERLINK Fields of hashes expire here, and a replica has to say that it knows such:"
-                            + " Redis does since 8.0");
+            throw new ErrorReply("NOMASTERLINK Fields of hashes expire here, and this replica does not know such"
+                    + " fields: use Redis 8.0 or later, or HPERSIST them");
         }
         PsyncVerdict verdict =
                 bySync ? new PsyncVerdict.FullSync(PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) : judge(in, peer);
