@@ -59,22 +59,22 @@ final class VolumeSnapshotIT {
     @Test
     void a_new_set_begins_with_the_snapshot_of_a_replica(@TempDir Path before, @TempDir Path after) throws IOException {
         GenericKubernetesResource snapshot;
-        try (OperatedNamespace here = OperatedNamespace.open(client, "original", before)) {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "snapshot-taken", before)) {
             snapshot = take(here);
             String claim = snapshot.get("spec", "source", "persistentVolumeClaimName");
             assertThat(claim).isNotEqualTo("data-" + here.set().master());
             assertThat(snapshot.<String>get("spec", "volumeSnapshotClassName")).isEqualTo("fast");
             copy(before.resolve(claim.substring("data-".length())), after.resolve("cache-0"));
         }
-        try (OperatedNamespace here = OperatedNamespace.open(client, "restored", after)) {
-            snapshot.getMetadata().setNamespace("restored");
+        try (OperatedNamespace here = OperatedNamespace.open(client, "snapshot-restored", after)) {
+            snapshot.getMetadata().setNamespace("snapshot-restored");
             snapshot.getMetadata().setResourceVersion(null);
             client.resource(snapshot).create();
             here.set().create(SPEC.formatted(DURABILITY, "fromVolumeSnapshot: monday"));
             here.set().awaitRunning();
 
             assertThat(client.persistentVolumeClaims()
-                            .inNamespace("restored")
+                            .inNamespace("snapshot-restored")
                             .list()
                             .getItems())
                     .extracting(claim -> claim.getSpec().getDataSource())
@@ -103,7 +103,7 @@ final class VolumeSnapshotIT {
         askFor(here, "sunday", "VolumeSnapshotFailed", "the cluster has no snapshot.storage.k8s.io/v1");
 
         client.resource(KIND).create();
-        String path = "/apis/snapshot.storage.k8s.io/v1/namespaces/original/volumesnapshots";
+        String path = "/apis/snapshot.storage.k8s.io/v1/namespaces/snapshot-taken/volumesnapshots";
         await().atMost(PATIENCE).ignoreExceptions().until(() -> client.raw(path) != null);
         askFor(here, "monday", "VolumeSnapshotCreated", "VolumeSnapshot monday of cache-");
         return client.getKubernetesSerialization()
