@@ -24,25 +24,28 @@ public final class ThreadUsage {
     /// @param sleeps how often it gave its processor away by itself: for a lock, a disk, a garbage collection
     public record Reading(long runNanos, long queuedNanos, long sleeps) {}
 
+    /// Linked at the first reading. When the node starts, another thread prepares calls of C, and the owner has other
+    /// work.
+    private static final class Calls {
+        static final CFunction CLOCK_GET_TIME = new CFunction("clock_gettime");
+        static final CFunction GET_USAGE = new CFunction("getrusage");
+    }
+
     /// Time on a processor as of the last tick, time waiting for one, number of slices.
     private final RandomAccessFile schedulerStats;
 
-    private final CFunction clockGetTime;
-    private final CFunction getUsage;
     private final MemorySegment answer = Arena.ofAuto().allocate(JAVA_LONG, RUSAGE_LONGS);
     private final byte[] line = new byte[64];
 
     /// @throws IOException the system is not Linux
     public ThreadUsage() throws IOException {
         schedulerStats = new RandomAccessFile("/proc/thread-self/schedstat", "r");
-        clockGetTime = new CFunction("clock_gettime");
-        getUsage = new CFunction("getrusage");
     }
 
     public Reading read() throws IOException {
-        clockGetTime.call(CLOCK_THREAD_CPUTIME_ID, answer.address());
+        Calls.CLOCK_GET_TIME.call(CLOCK_THREAD_CPUTIME_ID, answer.address());
         long runNanos = answer.getAtIndex(JAVA_LONG, 0) * 1_000_000_000 + answer.getAtIndex(JAVA_LONG, 1);
-        getUsage.call(RUSAGE_THREAD, answer.address());
+        Calls.GET_USAGE.call(RUSAGE_THREAD, answer.address());
         return new Reading(runNanos, queuedNanos(), answer.getAtIndex(JAVA_LONG, RUSAGE_LONGS - 2));
     }
 
