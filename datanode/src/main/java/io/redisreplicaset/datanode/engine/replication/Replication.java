@@ -28,6 +28,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
 import io.redisreplicaset.datanode.engine.source.SourcePorts;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
+import io.redisreplicaset.datanode.engine.upstream.ReplicaIntake;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamLoads;
@@ -112,8 +113,9 @@ public final class Replication
         snapshots.savesBy(() -> itsEngine.snapshots().saveInBackground(true, false));
         UpstreamLoads loads =
                 new UpstreamLoads(core, lineage, this::letGoOfReaders, ports.membership(), ports.loads(), ports.disk());
-        UpstreamFollower follower = new UpstreamFollower(
-                core, itsEngine, lineage, ports.membership(), ports.connector(), loads, roster::dropAll);
+        ReplicaIntake intake = new ReplicaIntake(core, lineage, ports.membership(), loads, roster::dropAll);
+        UpstreamFollower follower =
+                new UpstreamFollower(core, itsEngine, ports.membership(), ports.connector(), intake);
         Failover failover = new Failover(core, itsEngine, this, lineage, roster, follower);
         connected = new Connected(
                 follower,

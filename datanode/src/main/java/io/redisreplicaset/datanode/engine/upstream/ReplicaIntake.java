@@ -12,7 +12,7 @@ import java.util.Optional;
 /// A replica's way with what its upstream sends: the same bytes, at the same offsets, are its own history.
 ///
 /// @param idChanged the history has another name from here on: whoever reads it must learn that
-record ReplicaIntake(
+public record ReplicaIntake(
         EngineCore core, ReplicationLineage lineage, SetMembership membership, UpstreamLoads loads, Runnable idChanged)
         implements Intake {
 

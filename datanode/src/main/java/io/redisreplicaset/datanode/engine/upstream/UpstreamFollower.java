@@ -5,7 +5,6 @@ import io.redisreplicaset.datanode.command.Connection.StopReason;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
-import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.replication.SnapshotFraming;
@@ -44,18 +43,6 @@ public final class UpstreamFollower {
     private @Nullable UpstreamStream stream;
     private @Nullable SnapshotReader snapshot;
     private @Nullable UpstreamLoad load;
-
-    /// @param idChanged the history has another name from here on: whoever reads it must learn that
-    public UpstreamFollower(
-            EngineCore core,
-            Engine engine,
-            ReplicationLineage lineage,
-            SetMembership membership,
-            UpstreamConnection.Connector connector,
-            UpstreamLoads loads,
-            Runnable idChanged) {
-        this(core, engine, membership, connector, new ReplicaIntake(core, lineage, membership, loads, idChanged));
-    }
 
     public UpstreamFollower(
             EngineCore core,

@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.engine.MembershipUnderTest;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.replicas.ReplicaRoster;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.upstream.ReplicaIntake;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamLoads;
 import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
@@ -25,19 +26,22 @@ final class SetReplicationTest {
     private final UpstreamFollower follower = new UpstreamFollower(
             node.core,
             node.engine,
-            lineage,
             membership,
             (host, port, listener) -> {
                 throw new IllegalStateException("no network here");
             },
-            new UpstreamLoads(
+            new ReplicaIntake(
                     node.core,
                     lineage,
-                    () -> {},
                     membership,
-                    new SnapshotLoads(node.core),
-                    new SnapshotDisk(new DiskInTurns(), Runnable::run, 1)),
-            () -> {});
+                    new UpstreamLoads(
+                            node.core,
+                            lineage,
+                            () -> {},
+                            membership,
+                            new SnapshotLoads(node.core),
+                            new SnapshotDisk(new DiskInTurns(), Runnable::run, 1)),
+                    () -> {}));
     private final SetReplication replication = new SetReplication(node.core, lineage, roster, follower, () -> {});
 
     private void fails(String what) {
