@@ -344,7 +344,8 @@ public class Memory implements DataReader, AutoCloseable {
         }
     }
 
-    private void runOutOfBudget() {
+    /// Ends the running snapshot as one that has [#ranOutOfBudget]: the data need what it holds.
+    public void runOutOfBudget() {
         endSnapshot();
         ranOutOfBudget = true;
     }

@@ -199,6 +199,22 @@ final class EvictionTest {
         assertThat(client.send("SET large " + "x".repeat(1000))).isEqualTo("+OK");
     }
 
+    @Test
+    void a_snapshot_gives_way_before_a_write_is_refused_for_what_it_holds() {
+        limit("allkeys-lru", 8 << 20);
+        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+        Memory memory = node.core.keyspace().memory();
+        fill(0, 4_000);
+        // What a snapshot is granted while there is little data, which then grow.
+        memory.beginSnapshot(8 << 20);
+
+        for (int i = 0; i < 12_000; i++) {
+            assertThat(client.send("SET key:" + i + " " + "y".repeat(1000))).isEqualTo("+OK");
+        }
+
+        assertThat(memory.ranOutOfBudget()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {33_000, 70_000})
     void a_cache_of_values_that_leave_half_a_span_empty_goes_on_evicting(int length) {
