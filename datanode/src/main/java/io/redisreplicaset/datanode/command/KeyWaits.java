@@ -1,13 +1,15 @@
 package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.keyspace.Database;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Clients that wait until a key holds something for them (BLPOP and its relatives), by key and in the order in which
@@ -16,21 +18,43 @@ public final class KeyWaits {
     /// A key of a database.
     public record Place(int database, KeyBytes key) {}
 
-    private final Map<Place, Set<Client>> waiting = new HashMap<>();
+    /// Who waits for one key, by their tickets.
+    private static final class Line {
+        final NavigableMap<Long, Client> all = new TreeMap<>();
+
+        /// Those of them that are also run again when the key is gone.
+        final NavigableMap<Long, Client> needingKeys = new TreeMap<>();
+    }
+
+    private final Map<Place, Line> waiting = new HashMap<>();
+
+    /// Who came later has a higher one.
+    private final Map<Client, Long> tickets = new HashMap<>();
+
+    private long lastTicket;
     private final Set<Place> changed = new LinkedHashSet<>();
 
     public void add(Client client, Parking.ForKeys wait) {
+        Long ticket = tickets.computeIfAbsent(client, _ -> ++lastTicket);
         for (KeyBytes key : wait.keys()) {
-            waiting.computeIfAbsent(new Place(wait.database(), key), _ -> new LinkedHashSet<>())
-                    .add(client);
+            Line line = waiting.computeIfAbsent(new Place(wait.database(), key), _ -> new Line());
+            line.all.put(ticket, client);
+            if (wait.needsKeys()) {
+                line.needingKeys.put(ticket, client);
+            }
         }
     }
 
     public void remove(Client client, Parking.ForKeys wait) {
+        Long ticket = tickets.remove(client);
+        if (ticket == null) {
+            return;
+        }
         for (KeyBytes key : wait.keys()) {
-            waiting.computeIfPresent(new Place(wait.database(), key), (_, clients) -> {
-                clients.remove(client);
-                return clients.isEmpty() ? null : clients;
+            waiting.computeIfPresent(new Place(wait.database(), key), (_, line) -> {
+                line.all.remove(ticket);
+                line.needingKeys.remove(ticket);
+                return line.all.isEmpty() ? null : line;
             });
         }
     }
@@ -62,8 +86,22 @@ public final class KeyWaits {
         return first;
     }
 
-    /// Who waits for a key, in the order in which they came.
-    public List<Client> waitingFor(Place place) {
-        return new ArrayList<>(waiting.getOrDefault(place, Set.of()));
+    /// Lets those who wait for a key have their turn, in the order in which they came. Once the key is gone, the others
+    /// are not even looked at, unless they need to hear of that: one element for a thousand workers costs one turn.
+    ///
+    /// @param turn may change the key, and who waits
+    public void serve(Place place, BooleanSupplier isThere, Consumer<Client> turn) {
+        Line line = waiting.get(place);
+        long newest = lastTicket;
+        boolean holdsSomething = true;
+        for (long served = 0; line != null; ) {
+            holdsSomething = holdsSomething && isThere.getAsBoolean();
+            Map.Entry<Long, Client> next = (holdsSomething ? line.all : line.needingKeys).higherEntry(served);
+            if (next == null || next.getKey() > newest) {
+                return;
+            }
+            served = next.getKey();
+            turn.accept(next.getValue());
+        }
     }
 }

@@ -73,19 +73,19 @@ final class BlockedClients {
         isServing = true;
         try {
             for (KeyWaits.Place place = waits.nextChanged(); place != null; place = waits.nextChanged()) {
-                boolean isThere = true; // until what there was is taken
-                for (Client client : waits.waitingFor(place)) {
-                    isThere = isThere && isThere(place);
-                    if (isBlocked(client)
-                            && !client.isClosing()
-                            && (isThere || wait(client).needsKeys())) {
-                        retry(client, place);
-                    }
-                }
+                serve(place);
             }
         } finally {
             isServing = false;
         }
+    }
+
+    private void serve(KeyWaits.Place place) {
+        waits.serve(place, () -> isThere(place), client -> {
+            if (isBlocked(client) && !client.isClosing()) {
+                retry(client, place);
+            }
+        });
     }
 
     private boolean isThere(KeyWaits.Place place) {

@@ -34,6 +34,12 @@ final class KeyWaitsTest {
         waits.touched(touched, padded, 1, padded.length - 2);
     }
 
+    private List<Client> waitingFor(String name) {
+        List<Client> served = new ArrayList<>();
+        waits.serve(new Place(0, key(name)), () -> true, served::add);
+        return served;
+    }
+
     private List<Place> changed() {
         List<Place> changed = new ArrayList<>();
         for (Place place = waits.nextChanged(); place != null; place = waits.nextChanged()) {
@@ -69,12 +75,12 @@ final class KeyWaitsTest {
         Parking.ForKeys itsWait = wait(0, "a", "b");
         waits.add(second, itsWait);
         waits.add(first, wait(0, "a"));
-        assertThat(waits.waitingFor(new Place(0, key("a")))).containsExactly(second, first);
+        assertThat(waitingFor("a")).containsExactly(second, first);
 
         waits.remove(second, itsWait);
 
-        assertThat(waits.waitingFor(new Place(0, key("a")))).containsExactly(first);
-        assertThat(waits.waitingFor(new Place(0, key("b")))).isEmpty();
+        assertThat(waitingFor("a")).containsExactly(first);
+        assertThat(waitingFor("b")).isEmpty();
     }
 
     @Test
@@ -85,5 +91,16 @@ final class KeyWaitsTest {
         waits.replaced(node.core.keyspace().database(0));
 
         assertThat(changed()).containsExactlyInAnyOrder(new Place(0, key("a")), new Place(0, key("b")));
+    }
+
+    @Test
+    void nobody_has_a_turn_behind_the_one_who_took_the_last_element() {
+        waits.add(first, wait(0, "a"));
+        waits.add(second, wait(0, "a"));
+        List<Client> served = new ArrayList<>();
+
+        waits.serve(new Place(0, key("a")), served::isEmpty, served::add);
+
+        assertThat(served).containsExactly(first);
     }
 }
