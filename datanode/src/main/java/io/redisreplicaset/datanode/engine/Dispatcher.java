@@ -39,12 +39,10 @@ final class Dispatcher {
     private final Client nobody;
     private final int mostReplyBytes;
 
-    /// The request itself; a command that EXEC runs; a command that a script runs.
-    private Invocation invocation;
+    /// A command that a script runs.
+    private final Invocation scripted;
 
-    private Invocation nested;
-    private Invocation scripted;
-    private MutedReplies muted;
+    private Burst burst;
 
     /// No connection is being read: only then a script can let others be served if it takes long.
     private boolean isBetweenTurns;
@@ -52,23 +50,34 @@ final class Dispatcher {
     /// A script waits while others are served.
     private boolean isMeanwhile;
 
-    /// The burst that is being run has read or written keys.
-    private boolean touchedData;
-
     /// The request that is being run has changed data so far.
     private boolean hasChanged;
 
     /// This node wrote the history when that request began, and was deposed while others were served in its middle.
     private boolean isDeposed;
 
-    private long nowMillis;
-    private long lastNanos;
-
     /// A copy of the setting, which is looked at for every command.
     private boolean tracksLatencies;
 
     /// A client that is sent more at once than it takes is closed.
     private int mostOutputBytes = Integer.MAX_VALUE;
+
+    /// What belongs to the requests that are being run. Those that are served in the middle of a script have their own.
+    private final class Burst {
+        /// The request itself.
+        final Invocation invocation = newInvocation();
+
+        /// A command that EXEC runs.
+        final Invocation nested = newInvocation();
+
+        final MutedReplies muted = new MutedReplies(mostReplyBytes);
+
+        /// It has read or written keys.
+        boolean touchedData;
+
+        long nowMillis;
+        long lastNanos;
+    }
 
     Dispatcher(
             EngineCore core,
@@ -90,9 +99,7 @@ final class Dispatcher {
         this.clock = core.clock();
         this.nobody = nobody;
         this.mostReplyBytes = core.memoryUse().shares().replyBytes();
-        this.muted = new MutedReplies(mostReplyBytes);
-        this.invocation = newInvocation();
-        this.nested = newInvocation();
+        this.burst = new Burst();
         this.scripted = newInvocation();
         scripted.servesScripts();
     }
@@ -104,7 +111,7 @@ final class Dispatcher {
 
     /// Begins a burst: the requests of one client that are there at once share one reading of the clocks.
     void beginBurst() {
-        touchedData = false;
+        burst.touchedData = false;
         readClocks();
     }
 
@@ -115,22 +122,22 @@ final class Dispatcher {
 
     /// For a request that is run in the middle of somebody else's burst.
     void readClocks() {
-        nowMillis = clock.unixMillis();
-        lastNanos = clock.nanos();
-        node.keyspace().access().now(nowMillis);
+        burst.nowMillis = clock.unixMillis();
+        burst.lastNanos = clock.nanos();
+        node.keyspace().access().now(burst.nowMillis);
         tracksLatencies = node.settings().isOn(Directives.LATENCY_TRACKING);
     }
 
     boolean touchedData() {
-        return touchedData;
+        return burst.touchedData;
     }
 
     long nowMillis() {
-        return nowMillis;
+        return burst.nowMillis;
     }
 
     long burstNanos() {
-        return lastNanos;
+        return burst.lastNanos;
     }
 
     CommandFailures failures() {
@@ -143,7 +150,7 @@ final class Dispatcher {
             return;
         }
         boolean isMuted = client.replyMode() != Client.ReplyMode.ON;
-        RespWriter spoken = isMuted ? muted.mute(client) : reply;
+        RespWriter spoken = isMuted ? burst.muted.mute(client) : reply;
         int replyMark = spoken.length();
         CommandSpec spec = null;
         try {
@@ -167,11 +174,11 @@ final class Dispatcher {
             if (flags.isQueued()) {
                 queue(client, spec, request, spoken);
             } else if (isMeanwhile) {
-                call(client, spec, request, spoken, invocation, false);
+                call(client, spec, request, spoken, burst.invocation, false);
             } else {
                 hasChanged = false;
                 isDeposed = false;
-                call(client, spec, request, spoken, invocation, false);
+                call(client, spec, request, spoken, burst.invocation, false);
                 commit(client, spec, spoken, replyMark);
             }
         } catch (ErrorReply refused) {
@@ -183,7 +190,7 @@ final class Dispatcher {
             reply.truncate(replyMark);
         }
         if (!client.isParked() && (client.replyMode() != Client.ReplyMode.ON || isMuted)) {
-            muted.settleReplyMode(client, reply, isMuted);
+            burst.muted.settleReplyMode(client, reply, isMuted);
         }
         if (!isMeanwhile) {
             node.invalidations().ends(client, spec);
@@ -206,7 +213,7 @@ final class Dispatcher {
 
     /// Answers a command that was parked in the middle.
     void answer(Client client, RespWriter reply, Consumer<RespWriter> answer) {
-        muted.answer(client, reply, answer);
+        burst.muted.answer(client, reply, answer);
     }
 
     /// What an admitted request has to wait for; null where it runs now.
@@ -214,14 +221,14 @@ final class Dispatcher {
     /// @throws ErrorReply a script is running
     private Parking.@Nullable Until postponement(Client client, EffectiveFlags flags) {
         CommandSpec spec = flags.spec();
-        if (pause.holds(flags, nowMillis) && mayWait(client, spec)) {
+        if (pause.holds(flags, burst.nowMillis) && mayWait(client, spec)) {
             return Parking.Until.END_OF_PAUSE;
         }
         if (isMeanwhile && !spec.has(CommandFlag.ALLOW_BUSY)) {
             // EXEC, too: what was queued came before the script.
             throw node.scripts().busy();
         }
-        if (admission.isParked(client, flags, lastNanos)) {
+        if (admission.isParked(client, flags, burst.lastNanos)) {
             return Parking.Until.END_OF_PAUSE;
         }
         if (mayWait(client, spec) && !client.isRetrying() && outputRoom.postpones(client, flags.isData())) {
@@ -256,8 +263,8 @@ final class Dispatcher {
 
     void betweenTurns(boolean value) {
         isBetweenTurns = value;
-        invocation.rest();
-        nested.rest();
+        burst.invocation.rest();
+        burst.nested.rest();
         scripted.rest();
     }
 
@@ -283,16 +290,10 @@ final class Dispatcher {
     /// Lets requests of other clients run in the middle of a script. Behind them all is as it was, but for the node's
     /// role.
     void meanwhile(Runnable served) {
-        Invocation itsInvocation = invocation;
-        Invocation itsNested = nested;
-        MutedReplies itsMuted = muted;
-        boolean itTouchedData = touchedData;
-        long itsMillis = nowMillis;
-        long itsNanos = lastNanos;
+        Burst ofScript = burst;
         boolean wroteHistory = isDeposed || node.replication().writesHistory();
-        invocation = newInvocation();
-        nested = newInvocation();
-        muted = new MutedReplies(mostReplyBytes);
+        burst = new Burst();
+        readClocks();
         isMeanwhile = true;
         isBetweenTurns = false;
         try {
@@ -300,12 +301,7 @@ final class Dispatcher {
         } finally {
             isBetweenTurns = true;
             isMeanwhile = false;
-            invocation = itsInvocation;
-            nested = itsNested;
-            muted = itsMuted;
-            touchedData = itTouchedData;
-            nowMillis = itsMillis;
-            lastNanos = itsNanos;
+            burst = ofScript;
             isDeposed = wroteHistory && !node.replication().writesHistory();
             propagation.staysOpen(isDeposed && hasChanged);
         }
@@ -317,11 +313,11 @@ final class Dispatcher {
 
     /// Runs a command of a script. Its time is also that of the script.
     void runForScript(Client client, CommandSpec spec, Request request, RespWriter reply) {
-        long began = lastNanos;
+        long began = burst.lastNanos;
         int mark = reply.length();
-        lastNanos = clock.nanos();
+        burst.lastNanos = clock.nanos();
         call(client, spec, request, reply, scripted, true);
-        lastNanos = began;
+        burst.lastNanos = began;
         if (reply.length() == mark) {
             reply.nil();
         }
@@ -331,12 +327,12 @@ final class Dispatcher {
             Client client, CommandSpec spec, Request request, RespWriter reply, Invocation in, boolean inTransaction) {
         client.lastCommand(spec);
         // What EXEC executes comes here by itself.
-        touchedData |= spec.within(null).isData();
+        burst.touchedData |= spec.within(null).isData();
         CommandHandler handler = spec.handler();
         if (handler == null) {
             throw ErrorReply.wrongArity(spec.name());
         }
-        in.begin(client, spec, request, reply, nowMillis, lastNanos);
+        in.begin(client, spec, request, reply, burst.nowMillis, burst.lastNanos);
         if (inTransaction) {
             in.inTransaction();
         }
@@ -369,7 +365,8 @@ final class Dispatcher {
     /// A reply need not be finished for which its client would be closed. But what changes data is always finished, and
     /// what comes behind the reply has its place.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
-        boolean mayBeGivenUp = in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !muted.swallow(reply);
+        boolean mayBeGivenUp =
+                in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.swallow(reply);
         reply.begin(mayBeGivenUp ? mostOutputBytes : Integer.MAX_VALUE);
         try {
             handler.run(in);
@@ -406,11 +403,11 @@ final class Dispatcher {
             }
         }
         long now = clock.nanos();
-        long took = now - lastNanos;
-        lastNanos = now;
+        long took = now - burst.lastNanos;
+        burst.lastNanos = now;
         if (!client.isRetrying()) {
             spec.stats().called(took, tracksLatencies);
-            node.latency().commandTook(spec, took, nowMillis);
+            node.latency().commandTook(spec, took, burst.nowMillis);
         }
         long slowMicros = node.settings().whole(Directives.SLOWLOG_SLOWER_THAN_MICROS);
         boolean isSlow = slowMicros >= 0 && took / 1000 >= slowMicros;
@@ -420,7 +417,7 @@ final class Dispatcher {
                     .add(
                             in,
                             request,
-                            nowMillis / 1000,
+                            burst.nowMillis / 1000,
                             took / 1000,
                             node.settings().whole(Directives.SLOWLOG_MAX_LENGTH));
         }
@@ -443,8 +440,8 @@ final class Dispatcher {
                 exec.reply().failBehind(mark, denied.text());
                 continue;
             }
-            call(client, queued.spec(), queued.request(), exec.reply(), nested, true);
-            if (exec.reply().length() == mark && !muted.swallow(exec.reply())) {
+            call(client, queued.spec(), queued.request(), exec.reply(), burst.nested, true);
+            if (exec.reply().length() == mark && !burst.muted.swallow(exec.reply())) {
                 // CLIENT REPLY and REPLCONF may have nothing to say, which would shift the replies behind them.
                 exec.reply().nil();
             }
@@ -452,7 +449,7 @@ final class Dispatcher {
                 // Nobody reads it, and all of them together could be too large.
                 exec.reply().truncate(mark);
             }
-            dirty += nested.dirty();
+            dirty += burst.nested.dirty();
         }
         exec.changed(dirty);
         // The commands have spoken for themselves.
