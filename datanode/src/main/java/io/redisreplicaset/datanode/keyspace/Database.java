@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A [StoredKey] that is returned here is good until the running command ends ([Keyspace#endCommand]).
 public final class Database {
-    /// Buckets that one slice of [#reserve] adds: some ten microseconds.
+    /// Buckets that one slice of [#reserve] adds, or of [#trim] takes away: some ten microseconds.
     private static final int BUCKETS_A_SLICE = 256;
 
     private final int index;
@@ -189,6 +189,13 @@ public final class Database {
     /// @return whether that is done, or can't be
     public boolean reserve(long keys) {
         return table.reserve(keys, BUCKETS_A_SLICE);
+    }
+
+    /// Gives up a slice of the room that was made for keys which have not come.
+    ///
+    /// @return whether there was any
+    public boolean trim() {
+        return table.trim(BUCKETS_A_SLICE);
     }
 
     /// Gives a key a value of so many bytes, which the caller fills in at once. Whatever it held is freed.

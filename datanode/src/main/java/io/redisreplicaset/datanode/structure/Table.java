@@ -164,9 +164,13 @@ public final class Table {
     public void remove(int hash, long slot) {
         Chain.remove(memory, bucketOf(hash), slot);
         resize(-1);
-        if (buckets() > Buckets.FIRST && size() < (long) buckets() * SPARSE) {
+        if (isSparse()) {
             merge();
         }
+    }
+
+    private boolean isSparse() {
+        return buckets() > Buckets.FIRST && size() < (long) buckets() * SPARSE;
     }
 
     // --- growing and shrinking ---
@@ -186,6 +190,18 @@ public final class Table {
             }
         }
         return (long) buckets() * FULL >= records;
+    }
+
+    /// Shrinks where records that were [#reserve]d for have not come: a draw looks the longer the emptier a table is.
+    ///
+    /// @param most buckets that this call takes away
+    /// @return whether it has taken any
+    public boolean trim(int most) {
+        int before = buckets();
+        for (int i = 0; i < most && isSparse(); i++) {
+            merge();
+        }
+        return buckets() < before;
     }
 
     private void split() {

@@ -48,6 +48,10 @@ final class KeyspaceFiller implements RdbVisitor {
     private Database database;
     private NewStrings strings;
     private long keysToReserve;
+
+    /// The databases before this one have no room to give up.
+    private int trimmed;
+
     private long keysLoaded;
     private long keysExpired;
     private long keysEmpty;
@@ -114,6 +118,17 @@ final class KeyspaceFiller implements RdbVisitor {
         }
         target.endCommand();
         return true;
+    }
+
+    /// Gives up some of the room that was made for keys which were then left out.
+    ///
+    /// @return whether there was anything to do
+    boolean givesUpRoom() {
+        while (trimmed < target.databaseCount() && !target.database(trimmed).trim()) {
+            trimmed++;
+        }
+        target.endCommand();
+        return trimmed < target.databaseCount();
     }
 
     /// Lets go what has not entered the table.

@@ -76,6 +76,7 @@ public final class SnapshotLoad {
     private Keyspace target;
     private State state = State.LOADING;
     private boolean isClearing;
+    private boolean isRead;
     private boolean isHungry = true;
     private String failure = "";
     private boolean lacksMemory;
@@ -142,6 +143,10 @@ public final class SnapshotLoad {
             clearSome();
             return true;
         }
+        if (isRead) {
+            finishSome();
+            return true;
+        }
         if (filler.makesRoom()) {
             return true;
         }
@@ -192,13 +197,20 @@ public final class SnapshotLoad {
         isHungry = progress == RdbReader.Progress.HUNGRY;
         if (progress == RdbReader.Progress.OVER) {
             filler.begin();
+            isRead = true;
+            finishSome();
+        }
+        return true;
+    }
+
+    private void finishSome() {
+        if (!filler.givesUpRoom()) {
             String empty = filler.keysEmpty() == 0 ? "" : ", empty keys skipped: " + filler.keysEmpty();
             core.log()
                     .notice("Done loading RDB, keys loaded: " + keysLoaded() + ", keys expired: " + keysExpired()
                             + empty + ".");
             end(State.LOADED);
         }
-        return true;
     }
 
     /// For tests that need a load to take long.

@@ -201,6 +201,22 @@ final class SnapshotLoadTest {
     }
 
     @Test
+    void keeps_no_room_for_the_keys_that_it_has_left_out() {
+        for (int i = 0; i < 20_000; i++) {
+            master.set(i % 2 * 4, "over" + i, "x");
+            expire(master, i % 2 * 4, "over" + i, master.clock.unixMillis() - 1);
+        }
+        long before = node.core.keyspace().memory().usedBytes();
+
+        assertThat(load(IN_PLACE, master.snapshot(SnapshotFacts.NONE)).keysLoaded())
+                .isEqualTo(2);
+
+        // In a table for ten thousand, RANDOMKEY and eviction would draw for long until they met the one key.
+        assertThat(node.core.keyspace().memory().usedBytes() - before).isLessThan(2_000);
+        assertThat(node.get(4, "b")).isEqualTo("3");
+    }
+
+    @Test
     void a_load_that_is_cancelled_has_failed() {
         SnapshotLoad load = begin(IN_PLACE);
         load.cancel();
