@@ -74,6 +74,11 @@ public final class KeySample {
         return notes.place(record);
     }
 
+    /// See [Places#reserve].
+    void reserve(int keys) {
+        places.reserve(keys);
+    }
+
     void add(int record) {
         note(record, places.add(record));
     }

@@ -112,7 +112,7 @@ public final class Keyspace {
     ///
     /// @param pieces how many keys and values there are
     public boolean prepare(long bytes, int pieces) {
-        return parts.provision().prepare(bytes, pieces);
+        return parts.provision().prepare(bytes, pieces, databases);
     }
 
     /// Removes all keys of a database at once; their memory is freed in slices.
@@ -148,6 +148,11 @@ public final class Keyspace {
         }
     }
 
+    /// Keys were put in without [#prepare], as a load does.
+    public void wasFilled() {
+        parts.provision().forget();
+    }
+
     /// An empty keyspace of the same shape in the same memory, to load into before [#adopt] or [#discard].
     public Keyspace blank() {
         return new Keyspace(parts, remains, databases.size());
@@ -159,6 +164,7 @@ public final class Keyspace {
         loaded.contents.enforce();
         remains.addAll(contents.giveUp());
         contents = loaded.contents;
+        wasFilled();
         databases.forEach(database -> database.refresh(contents, 0));
     }
 

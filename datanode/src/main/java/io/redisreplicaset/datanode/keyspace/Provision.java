@@ -1,6 +1,8 @@
 package io.redisreplicaset.datanode.keyspace;
 
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
+import java.util.List;
 
 /// Makes sure that commands have memory before they change anything.
 final class Provision {
@@ -11,6 +13,9 @@ final class Provision {
 
     /// To look for free memory is too much work for each command.
     private static final long AHEAD = 4L << 20;
+
+    /// So many can run on what was made sure of at once, and each may give one key an expiry time.
+    private static final int MOST_COMMANDS = (int) (AHEAD / COMMAND_BYTES) + 1;
 
     private final Memory memory;
 
@@ -23,9 +28,12 @@ final class Provision {
 
     /// @param pieces how many keys and values there are
     /// @return false where that much is not to be had
-    boolean prepare(long bytes, int pieces) {
+    boolean prepare(long bytes, int pieces, List<Database> databases) {
         long wanted = COMMAND_BYTES + bytes + (long) pieces * PIECE_BYTES;
         if (wanted > left) {
+            if (!reservePlaces(databases)) {
+                return false;
+            }
             boolean isMuch = memory.prepare(wanted + AHEAD);
             if (!isMuch && !memory.prepare(wanted)) {
                 return false;
@@ -34,5 +42,22 @@ final class Provision {
         }
         left -= wanted;
         return true;
+    }
+
+    private static boolean reservePlaces(List<Database> databases) {
+        try {
+            for (Database database : databases) {
+                database.expiring().reserve(MOST_COMMANDS);
+                database.expiringHashes().reserve(MOST_COMMANDS);
+            }
+            return true;
+        } catch (MemoryRefusedException _) {
+            return false;
+        }
+    }
+
+    /// What was made sure of holds no longer: data have come that no command has brought.
+    void forget() {
+        left = 0;
     }
 }

@@ -18,6 +18,9 @@ public final class Places {
     private static final int REFERENCES = 12;
     private static final int HEADER_SIZE = REFERENCES + EXTENTS.headerBytes();
 
+    /// The next extent of a row with fewer places is a small piece.
+    private static final int LARGE = 8_000;
+
     /// Empty places that are taken off the end at once.
     private static final int MOST_TAKEN_OFF = 1024;
 
@@ -86,6 +89,19 @@ public final class Places {
         long slot = slot(place);
         memory.willWrite(slot, Integer.BYTES);
         memory.putInt(slot, record);
+    }
+
+    /// Grows ahead of so many records, where the next extent is a large one: who adds a record is in the middle of a
+    /// change, and has made sure of small pieces only.
+    ///
+    /// @param records fewer than the row has where it is large
+    /// @throws io.redisreplicaset.datanode.memory.MemoryRefusedException nothing has changed
+    public void reserve(int records) {
+        int capacity = capacity();
+        if (capacity >= LARGE && capacity - end() < records) {
+            EXTENTS.add(memory, header + REFERENCES, capacity);
+            set(end(), size(), capacity + EXTENTS.inRow(capacity));
+        }
     }
 
     /// Gives a record a place.

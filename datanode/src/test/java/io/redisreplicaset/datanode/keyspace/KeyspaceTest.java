@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.keyspace.RandomChanges.Kept;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
+import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.memory.View;
 import io.redisreplicaset.datanode.structure.KeyHash;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +145,40 @@ final class KeyspaceTest {
                 StoredKey key = Objects.requireNonNull(keyspace.database(0).find(RandomChanges.ascii(name)), name);
                 assertThat(key.string().length()).as("seed %s, %s", seed, name).isEqualTo(length);
             });
+        }
+    }
+
+    @Test
+    void says_so_too_where_it_is_the_row_of_expiring_keys_that_can_not_grow() {
+        try (Memory memory = Memory.reserve(64L << 20)) {
+            Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 1);
+            Database database = keyspace.database(0);
+            // One key stands in for two million. Then the row is nearly full, and next needs 8 MiB in one piece.
+            StoredKey many = database.strings().set(RandomChanges.ascii("many"), new byte[1], 1);
+            while (database.expiringSize() < (2 << 20) - 5_000) {
+                database.expiring().add(many.record());
+            }
+            leaveOnlyGaps(memory);
+
+            for (int i = 0; keyspace.prepare(16, 2); i++) {
+                database.strings().set(RandomChanges.ascii("more:" + i), new byte[1], 1);
+                keyspace.endCommand();
+            }
+
+            assertThat(database.size()).isBetween(3_000L, 5_000L);
+        }
+    }
+
+    /// Takes all memory, and gives it back in gaps of a little less than 8 MiB.
+    private static void leaveOnlyGaps(Memory memory) {
+        List<Integer> gaps = new ArrayList<>();
+        try {
+            while (true) {
+                gaps.add(memory.allocate((8 << 20) - (128 << 10)));
+                int _ = memory.allocate(70_000);
+            }
+        } catch (MemoryRefusedException _) {
+            gaps.subList(0, gaps.size() - 1).forEach(memory::free);
         }
     }
 

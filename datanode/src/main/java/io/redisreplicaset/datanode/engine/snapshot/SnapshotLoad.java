@@ -205,6 +205,7 @@ public final class SnapshotLoad {
 
     private void finishSome() {
         if (!filler.givesUpRoom()) {
+            target.wasFilled();
             String empty = filler.keysEmpty() == 0 ? "" : ", empty keys skipped: " + filler.keysEmpty();
             core.log()
                     .notice("Done loading RDB, keys loaded: " + keysLoaded() + ", keys expired: " + keysExpired()
