@@ -342,7 +342,7 @@ final class Election {
                 votersToBe,
                 best.get().rootEpoch(view.record()),
                 votersBefore(),
-                "holds " + best.get().position() + " of " + voters.size() + " that promised",
+                "is the best of " + voters.size() + " that voted, with " + best.get().position().inWords(),
                 Optional.empty());
     }
 
@@ -391,7 +391,7 @@ final class Election {
                         view.intent().groupOf(all.stream().map(Candidate::voter).toList()),
                         winner.rootEpoch(view.record()),
                         VotersBefore.ARE_DISMISSED,
-                        "holds " + winner.position() + ", the most of those that answer; by allow-data-loss",
+                        "holds " + winner.position().inWords() + ", the most of those that answer; by allow-data-loss",
                         Optional.of("allow-data-loss: "
                                 + view.intent().allowDataLoss().orElseThrow())))
                 .orElseGet(() -> new ElectionResult.Lacking("no node answers that may be promoted", false));

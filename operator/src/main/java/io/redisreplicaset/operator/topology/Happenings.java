@@ -40,7 +40,7 @@ public final class Happenings {
         } else if (!then.runId().equals(now.runId()) && !seen.wasLeaving()) {
             events.add(Action.emit(
                     Reason.NODE_RESTARTED,
-                    name + " runs as a new process" + (now.intact() ? "" : ", which cannot prove that it holds all"),
+                    name + " runs as a new process" + (now.intact() ? "" : ", and may lack writes that it had"),
                     name));
         }
         if (now.hasFailedToApply() && !now.link().error().equals(then.link().error())) {

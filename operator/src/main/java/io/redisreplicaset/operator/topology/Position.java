@@ -14,6 +14,11 @@ public record Position(long historyEpoch, long offset) implements Comparable<Pos
         return ORDER.compare(this, other);
     }
 
+    /// For an Event.
+    public String inWords() {
+        return "the writes of epoch " + historyEpoch + " up to offset " + offset;
+    }
+
     @Override
     public String toString() {
         return historyEpoch + ":" + offset;

@@ -141,7 +141,7 @@ final class LocalPageIT {
                 "promote",
                 "route",
                 old + ": ",
-                "that promised");
+                "that voted");
         // From here on no card moves away from under the next click.
         browser.awaitText(".node.top", set.master(), "leads epoch");
         browser.awaitText("#tree", "follows " + set.master());

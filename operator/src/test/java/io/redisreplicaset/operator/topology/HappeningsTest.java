@@ -56,7 +56,7 @@ final class HappeningsTest {
 
         assertThat(see(SceneNode.replica(1).inProcess(2).notIntact()))
                 .containsExactly(
-                        "NodeRestarted cache-1: cache-1 runs as a new process, which cannot prove that it holds all");
+                        "NodeRestarted cache-1: cache-1 runs as a new process, and may lack writes that it had");
     }
 
     @Test
