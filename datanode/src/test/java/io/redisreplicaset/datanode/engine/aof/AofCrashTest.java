@@ -10,12 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One life of an append-only file, with a crash before each call to the file system, and with each call refused.
 /// `-Daof.all=true` tries every crash after every refusal.
@@ -110,14 +114,21 @@ final class AofCrashTest {
         return relative;
     }
 
-    private Found restartOn(Map<Path, String> files) {
+    private Path folderWith(Map<Path, String> files) throws IOException {
+        Path folder = Files.createTempDirectory(root, "crash");
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            Path path = folder.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue(), StandardCharsets.ISO_8859_1);
+        }
+        return folder;
+    }
+
+    private Found restartOn(Map<Path, String> files, String... configuration) {
         try {
-            Path folder = Files.createTempDirectory(root, "crash");
-            Files.createDirectory(folder.resolve("appendonlydir"));
-            for (Map.Entry<Path, String> file : files.entrySet()) {
-                Files.writeString(folder.resolve(file.getKey()), file.getValue(), StandardCharsets.ISO_8859_1);
-            }
-            AofNode again = AofNode.member(folder);
+            Path folder = folderWith(files);
+            Files.createDirectories(folder.resolve("appendonlydir"));
+            AofNode again = AofNode.member(folder, configuration);
             assertThat(again.isServing).as("%s on %s", again.log(), files).isTrue();
             long offset = again.offset();
             String next = again.ask("INCR a");
@@ -169,5 +180,89 @@ final class AofCrashTest {
             new Life(call, Boolean.getBoolean("aof.all")).live();
         }
         System.out.println(known.size() + " different folders");
+    }
+
+    // ------------------------------------------------------------------ what a start does to the files
+
+    /// All that a crash may leave of a start on these files: before each call and at the end, also where any one call
+    /// is refused.
+    ///
+    /// @param telltale a call without which the start has not done what the test is about
+    private Set<Map<Path, String>> remainsOfStart(Map<Path, String> files, String telltale, String... configuration)
+            throws IOException {
+        Set<Map<Path, String>> remains = new HashSet<>();
+        List<String> undisturbed = start(files, 0, remains, configuration);
+        assertThat(undisturbed).contains(telltale);
+        for (int call = 1; call <= undisturbed.size(); call++) {
+            List<String> _ = start(files, call, remains, configuration);
+        }
+        return remains;
+    }
+
+    /// @param refused the number of the call that fails, or 0
+    /// @return the calls
+    private List<String> start(
+            Map<Path, String> files, int refused, Set<Map<Path, String>> remains, String... configuration)
+            throws IOException {
+        Path folder = folderWith(files);
+        AofNode node = new AofNode(folder, true, configuration);
+        Runnable crash = () -> node.volume.remains().forEach(left -> remains.add(within(folder, left)));
+        List<String> calls = new ArrayList<>();
+        node.volume.adopt(folder);
+        node.volume.refuses = call -> {
+            crash.run();
+            calls.add(call);
+            return calls.size() == refused;
+        };
+        assertThat(node.started().isServing || refused > 0).as(node.log()).isTrue();
+        crash.run();
+        node.end();
+        return calls;
+    }
+
+    /// The files of a member that has counted to two, and is gone.
+    private Map<Path, String> countedToTwo() throws IOException {
+        Path folder = Files.createTempDirectory(root, "life");
+        AofNode node = AofNode.member(folder);
+        for (int i = 0; i < 2; i++) {
+            node.client.sendTogether("MULTI", "INCR a", "INCR b", "EXEC");
+            node.settle();
+        }
+        node.end();
+        assertThat(node.volume.remains()).hasSize(1);
+        return within(folder, node.volume.remains().iterator().next());
+    }
+
+    @Test
+    void a_single_file_of_an_older_redis_outlasts_any_crash_of_its_upgrade() throws IOException {
+        String commands = "*2\r\n$4\r\nINCR\r\n$1\r\na\r\n*2\r\n$4\r\nINCR\r\n$1\r\nb\r\n";
+
+        assertThat(remainsOfStart(Map.of(Path.of("appendonly.aof"), commands), "makeFolder"))
+                .allSatisfy(left -> assertThat(restartOn(left).count).isOne());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"appendonly no", "appendonly yes"})
+    void data_and_place_outlast_any_crash_while_a_snapshot_replaces_the_file(String nextStart) throws IOException {
+        Map<Path, String> files = countedToTwo();
+        long offset = restartOn(files).offset;
+
+        assertThat(remainsOfStart(files, "remove", "appendonly no"))
+                .allSatisfy(left -> assertThat(restartOn(left, nextStart))
+                        .extracting(Found::count, Found::offset)
+                        .containsExactly(2L, offset));
+    }
+
+    @Test
+    void any_crash_while_a_torn_end_is_cut_off_takes_only_that_end() throws IOException {
+        Map<Path, String> files = countedToTwo();
+        files.compute(
+                Path.of("appendonlydir/appendonly.aof.1.incr.aof"),
+                (_, whole) -> whole.substring(0, whole.lastIndexOf("EXEC")));
+        Found sound = restartOn(files);
+        assertThat(sound).extracting(Found::count, Found::isVouchedFor).containsExactly(1L, true);
+
+        assertThat(remainsOfStart(files, "truncate"))
+                .allSatisfy(left -> assertThat(restartOn(left)).isEqualTo(sound));
     }
 }

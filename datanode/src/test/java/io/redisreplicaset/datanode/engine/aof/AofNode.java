@@ -60,7 +60,7 @@ final class AofNode implements AofHistory, ProcessExit {
                 Stream.of("appendonly yes", "appendfsync always", "enable-debug-command yes", "dir " + folder);
         node = new EngineUnderTest(
                 Stream.concat(usual, Stream.of(configuration)).toArray(String[]::new));
-        SnapshotDisk disk = new SnapshotDisk(worker, ownerTasks::add, 4711);
+        SnapshotDisk disk = volume.snapshots(worker, ownerTasks::add);
         SnapshotWalks walks = new SnapshotWalks(node.core, disk, walker, ownerTasks::add);
         SnapshotLoads loads = new SnapshotLoads(node.core);
         file = new AppendOnlyFile(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -59,6 +60,24 @@ public final class FaultyVolume implements Volume {
         }
     }
 
+    /// Takes the files that are below this folder for fsynced.
+    public void adopt(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path path : all.filter(Files::isRegularFile).toList()) {
+                Content content = new Content();
+                content.now = Files.readString(path, StandardCharsets.ISO_8859_1);
+                content.synced = content.now;
+                names.put(path, content);
+                syncedNames.put(path, content);
+            }
+        }
+    }
+
+    /// Snapshots on this volume.
+    public SnapshotDisk snapshots(DiskWorker worker, Executor owner) {
+        return new SnapshotDisk(this, worker, owner, 4711);
+    }
+
     /// What may be found after a crash at this moment: each file with its content.
     public Set<Map<Path, String>> remains() {
         Set<Map<Path, String>> all = new HashSet<>();
@@ -76,11 +95,18 @@ public final class FaultyVolume implements Volume {
 
     /// Of the names that are not fsynced all stay, or none, or any single one.
     private List<Map<Path, Content>> keptNames() {
-        List<Map<Path, Content>> all =
-                new ArrayList<>(List.of(names, unsyncedFolders.isEmpty() ? syncedNames : Map.of()));
+        Map<Path, Content> none = new HashMap<>(syncedNames);
+        none.keySet().removeIf(path -> unsyncedFolders.contains(path.getParent()));
+        List<Map<Path, Content>> all = new ArrayList<>(List.of(names, none));
         Stream.concat(names.keySet().stream(), syncedNames.keySet().stream()).forEach(path -> {
             Map<Path, Content> one = new HashMap<>(syncedNames);
             one.compute(path, (_, _) -> names.get(path));
+            // A move to another folder is one step: the old name does not go without the new one.
+            names.forEach((moved, content) -> {
+                if (content.equals(syncedNames.get(path)) && !Objects.equals(moved.getParent(), path.getParent())) {
+                    one.put(moved, content);
+                }
+            });
             all.add(one);
         });
         return all;
