@@ -60,8 +60,7 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
 
     @Override
     public void saveNow() {
-        Saving present = saving;
-        if (present != null && !present.isBehindFlush) {
+        if (saving != null && !isUnasked()) {
             throw new ErrorReply("ERR Background save already in progress");
         }
         try {
@@ -97,8 +96,13 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
 
     @Override
     public String saveInBackground(boolean schedule, boolean isInTransaction) {
-        if (saving != null && !schedule) {
+        if (saving != null && !isUnasked() && !schedule) {
             throw new ErrorReply("ERR Background save already in progress");
+        }
+        isBehindFlush = false;
+        if (!isInTransaction && !walks.isTaken()) {
+            // This save holds the flush too. Were it to wait, LASTSAVE would tell its client of the other one.
+            cancelBackground("BGSAVE takes the place of the save behind FLUSHALL");
         }
         if (isInTransaction || !walks.isIdle()) {
             isScheduled = true;
@@ -193,7 +197,7 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
         walks.dataWasFlushed();
         if (!core.settings().get(Directives.SAVE).isEmpty()) {
             // What was flushed must not come back after a crash: this does not wait for a save point.
-            isBehindFlush = !isScheduled;
+            isBehindFlush |= !isScheduled;
             isScheduled = true;
         }
     }

@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SnapshotsTest {
     @TempDir
@@ -217,6 +219,27 @@ final class SnapshotsTest {
         disk.snapshots.saveNow();
 
         assertThat(disk.loaded()).isEqualTo(node.digest());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, true", "1, false"})
+    void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterTurn) throws IOException {
+        node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
+        node.core.keyspace().clear();
+        for (int i = 0; i < flushes; i++) {
+            disk.snapshots.allRemoved();
+        }
+        disk.turnsWhileTheDiskIsBusy(isInLaterTurn ? 1 : 0);
+        write("a", "1");
+        String asked = node.digest();
+
+        assertThat(disk.snapshots.saveInBackground(false, false)).isEqualTo("Background saving started");
+
+        assertThatThrownBy(disk.snapshots::saveNow).hasMessageContaining("already in progress");
+        write("a", "later");
+        disk.turns(5);
+        assertThat(disk.loaded()).isEqualTo(asked);
+        assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:0");
     }
 
     @Test
