@@ -56,6 +56,7 @@ public final class EngineCore {
     private final long startedMillis;
     private boolean isLoading;
     private boolean awaitsCopy;
+    private boolean diskOutranksMemory;
     private boolean skipsChecksums;
     private long masterSinceOffset;
     private Certificates certificates = Certificates.NONE;
@@ -78,7 +79,7 @@ public final class EngineCore {
                         settings.whole(Directives.DATABASES));
         keyspace.access().now(clock.unixMillis());
         this.stream = new ReplicationStream(allocator, settings.whole(Directives.REPL_BACKLOG_BYTES));
-        this.journal = new Journal(clock, replyGate, clients.requestRoom());
+        this.journal = new Journal(clock, replyGate, clients.requestRoom(), this::diskOutranksMemory);
         this.propagation = new Propagation(stream, journal);
         this.memoryUse = new MemoryUse(settings, memory, stream, clients);
         this.outputRoom =
@@ -271,6 +272,17 @@ public final class EngineCore {
     /// This node gave up what it held, and has no whole copy yet.
     public void awaitsCopy(boolean value) {
         awaitsCopy = value;
+    }
+
+    /// Whether a failed copy has left a replica of no set empty, so that its files are worth more than what it holds.
+    /// Neither snapshot nor append-only file is then replaced unasked, nor at the end of the process. That ends with a
+    /// whole copy, a promotion, FLUSHALL, BGREWRITEAOF, or a client's write that has to reach the append-only file.
+    public boolean diskOutranksMemory() {
+        return diskOutranksMemory;
+    }
+
+    public void diskOutranksMemory(boolean value) {
+        diskOutranksMemory = value;
     }
 
     public void loading(boolean value) {

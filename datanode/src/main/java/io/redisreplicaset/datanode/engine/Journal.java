@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.persistence.aof.CommandWriter;
 import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// What commands have changed, on its way to the append-only file: the part of that file which each command meets.
 ///
@@ -21,6 +22,7 @@ public final class Journal {
     private final Clock clock;
     private final ReplyGate replies;
     private final RequestRoom requestRoom;
+    private final Consumer<Boolean> diskOutranksMemory;
     private AppendOnlyControl file = AppendOnlyControl.NONE;
 
     // Of the request that is being run.
@@ -36,7 +38,6 @@ public final class Journal {
     private long stampedSeconds;
     private long position;
     private long countedBytes;
-    private boolean awaitsCopy;
 
     // What the file asks for.
     private boolean isOn;
@@ -47,10 +48,11 @@ public final class Journal {
     private long takenBytes;
     private String trouble = "";
 
-    Journal(Clock clock, ReplyGate replies, RequestRoom requestRoom) {
+    Journal(Clock clock, ReplyGate replies, RequestRoom requestRoom, Consumer<Boolean> diskOutranksMemory) {
         this.clock = clock;
         this.replies = replies;
         this.requestRoom = requestRoom;
+        this.diskOutranksMemory = diskOutranksMemory;
     }
 
     /// Who writes the changes to the disk.
@@ -102,7 +104,10 @@ public final class Journal {
             append(changes > 1 && !separately);
             recount();
             position++;
-            awaitsCopy &= !isOfClient;
+            if (isOfClient) {
+                // The write has to reach the disk, and can only behind a new base.
+                diskOutranksMemory.accept(false);
+            }
             if (isOfClient && (holdsReplies || isCongested())) {
                 replies.awaitJournal(position);
             }
@@ -157,14 +162,9 @@ public final class Journal {
         return isReplaying;
     }
 
-    /// Whether a failed copy has left the node empty, so that the old file is worth more than a new base. A client's
-    /// write ends that, since it has to reach the disk.
-    public boolean awaitsCopy() {
-        return awaitsCopy;
-    }
-
+    /// As [EngineCore#diskOutranksMemory(boolean)].
     public void awaitsCopy(boolean value) {
-        awaitsCopy = value;
+        diskOutranksMemory.accept(value);
     }
 
     /// Changes that are not written yet, whether they were taken or not.

@@ -16,7 +16,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /// Upstreams that say what no upstream should: the replica says so once a try, keeps its data, and tries again.
@@ -253,18 +253,19 @@ final class HostileUpstreamIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_failed_copy_leaves_the_append_only_file_alone_unless_the_node_is_promoted(boolean isPromoted)
-            throws IOException {
+    @CsvSource({"appendonly, yes, false", "appendonly, yes, true", "save, 3600 1, false", "save, 3600 1, true"})
+    void a_failed_copy_leaves_the_files_alone_unless_the_node_is_promoted(
+            String directive, String value, boolean isPromoted) throws IOException {
         // The copy passes the first check, and fails when the old data are gone: it has one key twice.
         String copy = "REDIS0009\376\0" + "\0\1k\1v".repeat(2) + "\377" + "\0".repeat(8);
         Script script =
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 0\r\n$" + copy.length() + "\r\n" + copy)
                         .await(1);
         try (Impostor impostor = new Impostor(script);
-                Server node = Program.NODE.start(folder, "node", "--appendonly", "yes");
+                Server node = Program.NODE.start(folder, "node", "--" + directive, value);
                 Jedis client = node.client()) {
             client.set("mine", "value");
+            client.save();
             client.replicaof("127.0.0.1", impostor.port());
             node.awaitLog("That was not the first failure");
             if (isPromoted) {
@@ -273,7 +274,7 @@ final class HostileUpstreamIT {
             node.shutDown();
         }
 
-        try (Server node = Program.NODE.start(folder, "node", "--appendonly", "yes");
+        try (Server node = Program.NODE.start(folder, "node", "--" + directive, value);
                 Jedis client = node.client()) {
             assertThat(client.exists("mine")).isEqualTo(!isPromoted);
         }

@@ -106,7 +106,7 @@ final class AofRewrites {
 
     /// Whether what is in memory may take the place of the file.
     boolean hasData() {
-        return !core.isLoading() && (writer.isNew() || !core.journal().awaitsCopy());
+        return !core.isLoading() && (writer.isNew() || !core.diskOutranksMemory());
     }
 
     void tick(long nowNanos) {

@@ -136,7 +136,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EnginePart, Info
             }
             writer.folder(configuredFolder());
         }
-        core.journal().awaitsCopy(false);
+        core.diskOutranksMemory(false);
         rewrites.ask();
         boolean begins = rewrites.isInProgress() && !isInTransaction;
         return "Background append only file rewriting " + (begins ? "started" : "scheduled");

@@ -207,8 +207,8 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
         reportReplicas();
         flushAppendOnlyFile();
         snapshots.cancelAll("the node is shutting down");
-        if (core.isLoading()) {
-            // What is half loaded must not take the place of what is on disk.
+        if (!snapshots.hasData()) {
+            // What is half loaded, or what a failed copy has left, must not take the place of what is on disk.
             save = SaveOnExit.NEVER;
         }
         if (parties.member().isMember() && save != SaveOnExit.NEVER) {

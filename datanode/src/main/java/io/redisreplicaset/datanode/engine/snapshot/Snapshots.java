@@ -195,6 +195,7 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     public void allRemoved() {
         cancelBackground("the data was flushed");
         walks.dataWasFlushed();
+        core.diskOutranksMemory(false);
         if (!core.settings().get(Directives.SAVE).isEmpty()) {
             // What was flushed must not come back after a crash: this does not wait for a save point.
             isBehindFlush |= !isScheduled;
@@ -259,16 +260,21 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
         return !core.settings().get(Directives.SAVE).isEmpty();
     }
 
+    /// Whether what is in memory may take the place of the file.
+    public boolean hasData() {
+        return !core.isLoading() && !core.diskOutranksMemory();
+    }
+
     @Override
     public void endOfTurn(long nowNanos) {
-        if (isScheduled && walks.isIdle() && !core.isLoading()) {
+        if (isScheduled && walks.isIdle() && hasData()) {
             begin();
         }
     }
 
     @Override
     public void tick(long nowNanos) {
-        if (!walks.mayBegin(nowNanos) || core.isLoading()) {
+        if (!walks.mayBegin(nowNanos) || !hasData()) {
             return;
         }
         if (status.mustRetry()) {

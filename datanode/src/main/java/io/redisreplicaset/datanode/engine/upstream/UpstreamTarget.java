@@ -79,7 +79,7 @@ final class UpstreamTarget implements CopyTarget {
     public void filled(LoadedFacts facts) {
         show();
         core.awaitsCopy(false);
-        core.journal().awaitsCopy(false);
+        core.diskOutranksMemory(false);
         int database = facts.place().map(HistoryPlace::streamDatabase).orElse(0);
         if (id.isEmpty()) {
             lineage.replacedByNameless();
@@ -105,7 +105,7 @@ final class UpstreamTarget implements CopyTarget {
             if (membership.isMember()) {
                 membership.historyGivenUp();
             } else {
-                core.journal().awaitsCopy(true);
+                core.diskOutranksMemory(true);
             }
         }
     }

@@ -106,6 +106,22 @@ final class SnapshotsTest {
     }
 
     @Test
+    void no_save_begins_by_itself_while_the_disk_outranks_memory() {
+        node.settings.set(Directives.SAVE, List.of(new SavePoint(1, 1)));
+        disk.snapshots.saveInBackground(true, true);
+        node.core.diskOutranksMemory(true);
+        node.clock.advanceMillis(2000);
+
+        disk.tick();
+        disk.turns(5);
+        assertThat(disk.file()).doesNotExist();
+
+        node.core.diskOutranksMemory(false);
+        disk.turns(5);
+        assertThat(disk.file()).exists();
+    }
+
+    @Test
     void a_failed_save_keeps_the_old_file_stops_writes_and_is_tried_again_in_a_while() throws IOException {
         disk.snapshots.saveNow();
         byte[] old = Files.readAllBytes(disk.file());
