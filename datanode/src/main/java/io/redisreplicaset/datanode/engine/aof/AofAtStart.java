@@ -234,7 +234,7 @@ public final class AofAtStart implements EnginePart {
         }
 
         @Override
-        public void written(SharedSnapshotFile shared) {
+        public void written() {
             step = () -> {
                 file.ports.worker().await(file.writer.folder()::removeAll);
                 core.log().notice("appendonly is off: a snapshot has taken the place of the append-only file");

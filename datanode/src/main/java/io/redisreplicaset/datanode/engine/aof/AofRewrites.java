@@ -45,7 +45,7 @@ final class AofRewrites {
     private long lastHeldBytes;
     private long baseBytes;
 
-    private static final class Rewrite implements SnapshotWalks.SoleUser {
+    private static final class Rewrite implements SnapshotWalks.Listener {
         final AofBase base;
         final boolean isSnapshot;
         final long beganNanos;

@@ -182,7 +182,12 @@ public final class ReplicaSnapshots implements SnapshotWalks.User {
     }
 
     @Override
-    public void written(SharedSnapshotFile file) {
+    public boolean onlyReads() {
+        return true;
+    }
+
+    @Override
+    public void written() {
         long whenWhole = present == null ? 0 : present.count(false);
         present = null;
         if (whenWhole > 0) {

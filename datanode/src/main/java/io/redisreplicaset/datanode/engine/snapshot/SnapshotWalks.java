@@ -16,7 +16,6 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,23 +28,31 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// What it holds of the memory has a bound: see [SnapshotPace].
 public final class SnapshotWalks implements EnginePart {
-    /// Somebody who needs all data as they are at an instant, now and then.
-    public interface User {
+    /// Somebody for whom a walk goes on, and who hears how it ends.
+    public interface Listener {
+        /// All of it is written, and a snapshot that was to be kept is on the disk under its name.
+        void written();
+
+        void failed(SnapshotFailure why);
+
+        /// Whether it only reads the snapshot, and so is served by one that the disk has refused to keep.
+        default boolean onlyReads() {
+            return false;
+        }
+
+        /// Whether its snapshot is one that no client has asked for, such as the save behind FLUSHALL.
+        default boolean isUnasked() {
+            return false;
+        }
+    }
+
+    /// Somebody who needs all data as they are at an instant, now and then, and shares that snapshot with others.
+    public interface User extends Listener {
         /// A snapshot of this instant begins. Whoever takes part says so to the file: [SharedSnapshotFile#keepAs],
         /// [SharedSnapshotFile#tail].
         ///
         /// @return whether it takes part; it hears how that ends
         boolean joins(SharedSnapshotFile file);
-
-        /// Whether this user's snapshot is one that no client has asked for, such as the save behind FLUSHALL.
-        default boolean isUnasked() {
-            return false;
-        }
-
-        /// All of it is written. Whether it was also kept, the file tells.
-        void written(SharedSnapshotFile file);
-
-        void failed(SnapshotFailure why);
 
         /// All keys were deleted: a snapshot that is being written may be of no use any more.
         default void dataWasFlushed() {}
@@ -54,13 +61,6 @@ public final class SnapshotWalks implements EnginePart {
         default boolean isSending() {
             return false;
         }
-    }
-
-    /// Somebody who has a walk of its own, with its own format and file.
-    public interface SoleUser {
-        void written();
-
-        void failed(SnapshotFailure why);
     }
 
     /// Where changes came too fast for a snapshot, the next one that nobody asked for by name waits so long.
@@ -83,31 +83,27 @@ public final class SnapshotWalks implements EnginePart {
     /// What is known of the walk that goes on.
     private static final class Running {
         final SnapshotWalk walk;
-        final @Nullable SharedSnapshotFile file;
-        final List<User> users;
+        final SnapshotTarget target;
+        final List<Listener> listeners;
         final SnapshotPatience patience;
         final long keys;
         final long budgetBytes;
         long heldBytes;
         boolean isHurried;
 
-        /// Set where the walk is for one user alone; `file` and `users` are then unused.
-        @Nullable
-        SoleUser soleUser;
-
         /// Not as long as all threads that may walk are busy with walks that were given up.
         boolean hasThread;
 
         Running(
                 SnapshotWalk walk,
-                @Nullable SharedSnapshotFile file,
-                List<User> users,
+                SnapshotTarget target,
+                List<Listener> listeners,
                 SnapshotPatience patience,
                 long keys,
                 long budgetBytes) {
             this.walk = walk;
-            this.file = file;
-            this.users = users;
+            this.target = target;
+            this.listeners = new ArrayList<>(listeners);
             this.patience = patience;
             this.keys = keys;
             this.budgetBytes = budgetBytes;
@@ -154,42 +150,39 @@ public final class SnapshotWalks implements EnginePart {
             throw new IllegalStateException("a snapshot is being written");
         }
         SharedSnapshotFile file = disk.share(core.settings().get(Directives.DIR));
-        List<User> joined = new ArrayList<>();
+        List<Listener> joined = new ArrayList<>();
         for (User user : users) {
             if (user.joins(file)) {
                 joined.add(user);
             }
         }
-        start(walk(writer(core, facts), file, file, joined));
+        start(walk(writer(core, facts), file, joined));
     }
 
-    /// Begins a walk over this instant for one user alone, between two commands. No other walk may be running.
-    public void beginFor(SoleUser user, KeyWriter writer, SnapshotTarget target) {
-        Running begun = walk(writer, target, null, new ArrayList<>());
-        begun.soleUser = user;
-        start(begun);
+    /// Begins a walk over this instant for one listener alone, with its own format and file, between two commands. No
+    /// other walk may be running.
+    public void beginFor(Listener listener, KeyWriter writer, SnapshotTarget target) {
+        start(walk(writer, target, List.of(listener)));
     }
 
     /// Whether a walk goes on that somebody has asked for: the short one behind FLUSHALL is none.
     public boolean isTaken() {
-        return running != null
-                && (running.soleUser != null || !running.users.stream().allMatch(User::isUnasked));
+        return running != null && !running.listeners.stream().allMatch(Listener::isUnasked);
     }
 
     /// Whether the walk that goes on writes a snapshot to be saved or sent.
     boolean isShared() {
-        return running != null && running.soleUser == null;
+        return running != null && running.target instanceof SharedSnapshotFile;
     }
 
-    private Running walk(
-            KeyWriter writer, SnapshotTarget target, @Nullable SharedSnapshotFile file, List<User> joined) {
+    private Running walk(KeyWriter writer, SnapshotTarget target, List<Listener> listeners) {
         core.stats().walks++;
         long budgetBytes = budget.getAsLong();
         KeyspaceReader keyspace = new KeyspaceReader(memory.beginSnapshot(budgetBytes));
         SnapshotWalk walk = new SnapshotWalk(keyspace, writer, target, worker, () -> owner.execute(this::settle));
         SnapshotPatience patience = new SnapshotPatience(core.clock().nanos());
         Running begun =
-                new Running(walk, file, joined, patience, core.keyspace().size(), budgetBytes);
+                new Running(walk, target, listeners, patience, core.keyspace().size(), budgetBytes);
         running = begun;
         walk.keyDelay(keyDelayNanos());
         return begun;
@@ -247,12 +240,7 @@ public final class SnapshotWalks implements EnginePart {
 
     private void tell(Running ended) {
         switch (ended.walk.end()) {
-            case SnapshotWalk.End.Whole() -> {
-                ended.users.forEach(user -> user.written(Objects.requireNonNull(ended.file)));
-                if (ended.soleUser != null) {
-                    ended.soleUser.written();
-                }
-            }
+            case SnapshotWalk.End.Whole() -> tellWritten(ended);
             case SnapshotWalk.End.Ended() -> {
                 restsUntilNanos = core.clock().nanos() + REST_NANOS;
                 tell(ended, SnapshotFailure.NO_MEMORY);
@@ -263,25 +251,26 @@ public final class SnapshotWalks implements EnginePart {
         }
     }
 
-    private static void tell(Running ended, SnapshotFailure why) {
-        ended.users.forEach(user -> user.failed(why));
-        if (ended.soleUser != null) {
-            ended.soleUser.failed(why);
+    /// For its readers a snapshot goes on when the disk refuses it. To all others that is a failure.
+    private static void tellWritten(Running ended) {
+        IOException refusal = ended.target instanceof SharedSnapshotFile file ? file.refusal() : null;
+        for (Listener listener : ended.listeners) {
+            if (refusal == null || listener.onlyReads()) {
+                listener.written();
+            } else {
+                listener.failed(SnapshotFailure.of(refusal));
+            }
         }
+    }
+
+    private static void tell(Running ended, SnapshotFailure why) {
+        ended.listeners.forEach(listener -> listener.failed(why));
     }
 
     /// One of those whom the walk serves needs it no more. Without any it ends.
-    public void leave(User user) {
+    public void leave(Listener listener) {
         Running present = running;
-        if (present != null && present.users.remove(user) && present.users.isEmpty()) {
-            end(present);
-        }
-    }
-
-    /// Ends the walk of this user, if it goes on.
-    public void leave(SoleUser user) {
-        Running present = running;
-        if (present != null && user.equals(present.soleUser)) {
+        if (present != null && present.listeners.remove(listener) && present.listeners.isEmpty()) {
             end(present);
         }
     }
@@ -310,8 +299,8 @@ public final class SnapshotWalks implements EnginePart {
     /// The file goes as soon as the second thread notices.
     private void end(Running present) {
         running = null;
-        if (present.file != null) {
-            present.file.keepNot();
+        if (present.target instanceof SharedSnapshotFile file) {
+            file.keepNot();
         }
         present.walk.cancel();
         endMemory(present);

@@ -145,13 +145,7 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
     }
 
     @Override
-    public void written(SharedSnapshotFile file) {
-        IOException refusal = file.refusal();
-        if (refusal != null) {
-            // Replicas got theirs all the same.
-            failed(SnapshotFailure.of(refusal));
-            return;
-        }
+    public void written() {
         core.log().notice("DB saved on disk");
         status.succeeded(saving == null ? 0 : saving.changes());
         if (!isAwaited) {

@@ -2,6 +2,10 @@ package io.redisreplicaset.datanode.engine.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
+import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotTail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +105,30 @@ final class AofAtStartTest {
         assertThat(third.start.isVouchedFor()).isFalse();
         assertThat(third.loaded.marker()).contains(AofNode.MARKER);
         assertThat(third.offset()).isEqualTo(first.offset());
+        assertThat(AofNode.member(folder).ask("GET a")).isEqualTo("\"1\"");
+    }
+
+    @Test
+    void the_file_stays_where_its_snapshot_was_written_for_a_reader_but_not_kept() {
+        AofNode.member(folder).ask("SET a 1");
+        AofNode refused = new AofNode(folder, true, "appendonly no");
+        refused.volume.refuses = "rename"::equals;
+        refused.file.ports.walks().serve(new SnapshotWalks.User() {
+            @Override
+            public boolean joins(SharedSnapshotFile file) {
+                SnapshotTail _ = file.tail(() -> {});
+                return true;
+            }
+
+            @Override
+            public void written() {}
+
+            @Override
+            public void failed(SnapshotFailure why) {}
+        });
+
+        assertThat(refused.started().log()).contains("No snapshot can take the place of the append-only file");
+
         assertThat(AofNode.member(folder).ask("GET a")).isEqualTo("\"1\"");
     }
 

@@ -36,7 +36,7 @@ final class SnapshotWalksTest {
         }
 
         @Override
-        public void written(SharedSnapshotFile file) {
+        public void written() {
             heard.add(name + " has it");
         }
 

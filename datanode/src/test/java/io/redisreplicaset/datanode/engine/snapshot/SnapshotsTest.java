@@ -326,7 +326,7 @@ final class SnapshotsTest {
             }
 
             @Override
-            public void written(SharedSnapshotFile file) {
+            public void written() {
                 heard.add("written");
             }
 
