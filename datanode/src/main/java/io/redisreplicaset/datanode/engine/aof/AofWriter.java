@@ -37,11 +37,6 @@ final class AofWriter {
     /// Changes that nobody waits for are gathered so long: to wake the disk's thread costs more than a command.
     private static final long GATHER_NANOS = 1_000_000;
 
-    /// Where one job takes longer, writes wait; where it takes much longer, they are refused.
-    private static final long LATE_NANOS = 2 * SECOND_NANOS;
-
-    private static final long SILENT_NANOS = 10 * SECOND_NANOS;
-
     /// What may wait for the disk, where the heap is large enough.
     private static final long MAX_WAITING_BYTES = 32 * 1024 * 1024;
 
@@ -73,7 +68,7 @@ final class AofWriter {
     private long delayNanos;
 
     private String refusal = "";
-    private boolean isLate;
+    private DiskHealth health = new DiskHealth.Healthy();
     private long delays;
 
     /// @param isWalking whether a snapshot or a base is being written
@@ -366,32 +361,47 @@ final class AofWriter {
 
     /// Tells commands what they have to wait for, and lets replies go.
     void steer(long nowNanos) {
-        long busyNanos = stage == Stage.OFF ? 0 : jobs.busyNanos(nowNanos);
-        delays += !isLate && busyNanos > LATE_NANOS ? 1 : 0;
-        isLate = busyNanos > LATE_NANOS;
-        tellTrouble(busyNanos > SILENT_NANOS ? "the disk does not answer" : refusal);
-        boolean isWell = journal.trouble().isEmpty();
-        boolean holds = holdsForSync();
+        note(DiskHealth.of(stage == Stage.OFF ? 0 : jobs.busyNanos(nowNanos), refusal));
         journal.stampsTime(core.settings().isOn(Directives.AOF_TIMESTAMPS));
-        journal.holdsReplies(holds && isWell);
-        journal.roomBytes(!isWell ? Long.MAX_VALUE : isLate ? 0 : roomBytes());
-        core.replyGate().journaled(holds ? synced.position : written.position);
-        if (!isWell) {
-            if (holds) {
-                core.replyGate().dropUnjournaled();
-            }
-            core.replyGate().journaled(journal.position());
+        switch (health) {
+            case DiskHealth.Healthy _ -> waitForDisk(roomBytes());
+            case DiskHealth.Late _ -> waitForDisk(0);
+            case DiskHealth.Failing _ -> stopWaitingForDisk();
         }
     }
 
-    private void tellTrouble(String trouble) {
-        if (!trouble.equals(journal.trouble())) {
-            journal.trouble(trouble);
-            core.log()
-                    .warning(
-                            trouble.isEmpty()
-                                    ? "The append-only file stops writes no more"
-                                    : "Writes are refused until the append-only file takes them:  " + trouble);
+    private void waitForDisk(long roomBytes) {
+        boolean holds = holdsForSync();
+        journal.holdsReplies(holds);
+        journal.roomBytes(roomBytes);
+        core.replyGate().journaled(holds ? synced.position : written.position);
+    }
+
+    private void stopWaitingForDisk() {
+        journal.holdsReplies(false);
+        journal.roomBytes(Long.MAX_VALUE);
+        if (holdsForSync()) {
+            // What is fsynced is answered. The other replies must be gone before the gate opens below: each would
+            // leave as an OK for a write that the disk does not have.
+            core.replyGate().journaled(synced.position);
+            core.replyGate().dropUnjournaled();
         }
+        // Else every read would wait behind a write that may never reach the disk.
+        core.replyGate().journaled(journal.position());
+    }
+
+    private void note(DiskHealth next) {
+        if (next.equals(health)) {
+            return;
+        }
+        if (next instanceof DiskHealth.Failing(String why)) {
+            journal.trouble(why);
+            core.log().warning("Writes are refused until the append-only file takes them:  " + why);
+        } else if (health instanceof DiskHealth.Failing) {
+            journal.trouble("");
+            core.log().warning("The append-only file stops writes no more");
+        }
+        delays += next instanceof DiskHealth.Late ? 1 : 0;
+        health = next;
     }
 }

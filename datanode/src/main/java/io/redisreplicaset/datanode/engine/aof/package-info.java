@@ -13,6 +13,7 @@
 /// | [AppendOnlyFile] | the entrance: commands, settings, turns and INFO |
 /// | [AofHistory] | what the file is told of the history, and tells of the disk |
 /// | `AofWriter` | what is written and fsynced when, and what becomes of a refusal |
+/// | `DiskHealth` | decides whether writes go on, wait, or are refused |
 /// | `DiskJobs` | work for the disk's thread, one job at a time |
 /// | `AofRewrites` | new bases: when one is due, and its way |
 /// | `AofReplay`, `PartReplay` | the data from all parts; from one of them |

@@ -1,0 +1,24 @@
+package io.redisreplicaset.datanode.engine.aof;
+
+import static io.redisreplicaset.datanode.engine.aof.DiskHealth.LATE_NANOS;
+import static io.redisreplicaset.datanode.engine.aof.DiskHealth.SILENT_NANOS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class DiskHealthTest {
+    @Test
+    void a_job_that_drags_on_makes_the_disk_late_and_then_failing() {
+        assertThat(DiskHealth.of(LATE_NANOS, "")).isEqualTo(new DiskHealth.Healthy());
+        assertThat(DiskHealth.of(LATE_NANOS + 1, "")).isEqualTo(new DiskHealth.Late());
+        assertThat(DiskHealth.of(SILENT_NANOS, "")).isEqualTo(new DiskHealth.Late());
+        assertThat(DiskHealth.of(SILENT_NANOS + 1, "")).isEqualTo(new DiskHealth.Failing("the disk does not answer"));
+    }
+
+    @Test
+    void a_refusal_is_the_reason_until_the_disk_falls_silent() {
+        assertThat(DiskHealth.of(0, "full")).isEqualTo(new DiskHealth.Failing("full"));
+        assertThat(DiskHealth.of(SILENT_NANOS, "full")).isEqualTo(new DiskHealth.Failing("full"));
+        assertThat(DiskHealth.of(SILENT_NANOS + 1, "full")).isEqualTo(DiskHealth.of(SILENT_NANOS + 1, ""));
+    }
+}
