@@ -274,9 +274,9 @@ public final class EngineCore {
         awaitsCopy = value;
     }
 
-    /// Whether a failed copy has left a replica of no set empty, so that its files are worth more than what it holds.
-    /// Neither snapshot nor append-only file is then replaced unasked, nor at the end of the process. That ends with a
-    /// whole copy, a promotion, FLUSHALL, BGREWRITEAOF, or a client's write that has to reach the append-only file.
+    /// Whether a failed copy has left a replica of no set empty, so that its files are worth more than its memory.
+    /// They are then replaced neither unasked nor at the end of the process. That ends with a whole copy, a
+    /// promotion, FLUSHALL, BGREWRITEAOF, or a client's write that has to reach the append-only file.
     public boolean diskOutranksMemory() {
         return diskOutranksMemory;
     }
