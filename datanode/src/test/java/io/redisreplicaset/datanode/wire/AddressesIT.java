@@ -1,0 +1,67 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.Jedis;
+
+/// Addresses of a node beside the port that it listens on.
+final class AddressesIT {
+    /// Reserved for documentation. A master only tells of it, and never connects.
+    private static final String ELSEWHERE = "192.0.2.7";
+
+    @TempDir
+    Path folder = Path.of("");
+
+    @ParameterizedTest
+    @EnumSource(names = {"NODE_OF_REDIS", "REDIS_OF_NODE"})
+    void a_master_names_its_replica_by_the_address_that_was_announced(Pairing pairing) throws IOException {
+        String[] announcing = {"--replica-announce-ip", ELSEWHERE, "--replica-announce-port", "4711"};
+        try (Server master = pairing.master.start(folder, "master");
+                Server replica = pairing.replica.start(folder, "replica", announcing);
+                Jedis client = master.client()) {
+            replica.follow(master);
+            replica.awaitSyncedWith(master);
+            assertThat(client.waitReplicas(1, Server.PATIENCE.toMillis() / 2)).isOne();
+
+            assertThat(master.info("slave0")).startsWith("ip=" + ELSEWHERE + ",port=4711,state=online,");
+            assertThat((List<?>) client.role().get(2))
+                    .singleElement(InstanceOfAssertFactories.LIST)
+                    .startsWith(ELSEWHERE, "4711");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto, 700, rwx------", "nio, 764, rwxrw-r--"})
+    @Timeout(180)
+    void a_unix_socket_serves_with_its_permissions_and_goes_with_the_node(
+            String transport, String octal, String symbolic) throws IOException {
+        Path socket = folder.resolve("node.sock");
+        String[] words = {"--transport", transport, "--unixsocket", socket.toString(), "--unixsocketperm", octal};
+        try (Server node = Program.NODE.start(folder, "node", words);
+                SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+                BufferedReader replies = new BufferedReader(Channels.newReader(channel, StandardCharsets.US_ASCII))) {
+            channel.write(StandardCharsets.US_ASCII.encode("PING\r\n"));
+
+            assertThat(replies.readLine()).isEqualTo("+PONG");
+            assertThat(Files.getPosixFilePermissions(socket)).isEqualTo(PosixFilePermissions.fromString(symbolic));
+            node.shutDown();
+            assertThat(socket).doesNotExist();
+        }
+    }
+}
