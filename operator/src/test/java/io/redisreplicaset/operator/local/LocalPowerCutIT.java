@@ -2,20 +2,25 @@ package io.redisreplicaset.operator.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.node.NodeTalk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With durability QuorumFsync a set whose nodes are all killed at once comes back by itself, with every write that was
-/// answered. `-Dpowercut.rounds=50` is the long form.
+/// answered. With `appendfsync everysec` it lacks at most the last second. `-Dpowercut.rounds=50` is the long form.
 ///
 /// A kill leaves the machine's cache alone: the loss of what was not fsynced is tried by `PowerCutSimTest`, and by the
 /// node's `AofCrashTest`.
 final class LocalPowerCutIT {
     private static final int ROUNDS = Integer.getInteger("powercut.rounds", 2);
+    private static final int EVERYSEC_ROUNDS = Integer.getInteger("powercut.rounds", 1);
+    private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int WRITERS = 4;
     private static final int SOME_WRITES = 100;
 
@@ -63,6 +68,53 @@ final class LocalPowerCutIT {
                 writer.stop();
             }
             set.stop();
+        }
+    }
+
+    @Test
+    void a_set_with_everysec_loses_at_most_the_last_second_when_all_are_killed(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        RunningSet set = RunningSet.start(
+                folder,
+                RunningSet.spec(
+                        3,
+                        "durability: Async",
+                        "persistence: {enabled: true, size: 1Gi}",
+                        "config: {appendonly: \"yes\", appendfsync: everysec}"));
+        try {
+            set.awaitWhole(3);
+            for (int round = 0; round < EVERYSEC_ROUNDS; round++) {
+                Writer writer = killAllUnderWrites(set, "round" + round);
+                set.awaitWhole(3);
+
+                List<String> lost = writer.lost();
+                assertThat(writer.spanOf(lost)).isLessThanOrEqualTo(SECOND);
+                System.out.println(lost.size() + " of " + writer.accepted() + " writes lost: " + writer.spanOf(lost));
+            }
+        } finally {
+            set.stop();
+        }
+    }
+
+    /// @return who has written for well over a second before, and has stopped
+    private static Writer killAllUnderWrites(RunningSet set, String prefix) throws InterruptedException {
+        Writer writer = new Writer(set.port(), prefix);
+        try {
+            set.awaitThat("two seconds of writes", () -> writer.span().toSeconds() >= 2);
+            // The promise is for a disk that keeps up, and that of a busy machine may stall for longer than a second.
+            set.awaitThat("a disk that is not behind", () -> diskIsIdle(set));
+            killAll(set);
+            return writer;
+        } finally {
+            writer.stop();
+        }
+    }
+
+    private static boolean diskIsIdle(RunningSet set) {
+        try {
+            return NodeTalk.ask(set.port(), "INFO", "persistence").contains("aof_pending_bio_fsync:0");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

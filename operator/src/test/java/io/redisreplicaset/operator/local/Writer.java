@@ -3,7 +3,11 @@ package io.redisreplicaset.operator.local;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.NodeTalk;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
@@ -15,6 +19,7 @@ final class Writer {
     private final int port;
     private final String prefix;
     private final List<String> accepted = new CopyOnWriteArrayList<>();
+    private final Map<String, Long> acceptedNanos = new ConcurrentHashMap<>();
     private final Thread thread;
     private volatile boolean ends;
 
@@ -34,6 +39,7 @@ final class Writer {
                     if (!reply.equals("OK")) {
                         throw new IOException(reply);
                     }
+                    acceptedNanos.put(key, System.nanoTime());
                     accepted.add(key);
                 }
             } catch (IOException unknown) {
@@ -44,6 +50,18 @@ final class Writer {
 
     int accepted() {
         return accepted.size();
+    }
+
+    /// From the first OK to the last one.
+    Duration span() {
+        return spanOf(accepted);
+    }
+
+    /// From the first OK for one of these keys to the last one.
+    Duration spanOf(List<String> keys) {
+        LongSummaryStatistics nanos =
+                keys.stream().mapToLong(acceptedNanos::get).summaryStatistics();
+        return nanos.getCount() == 0 ? Duration.ZERO : Duration.ofNanos(nanos.getMax() - nanos.getMin());
     }
 
     /// Ends it.
