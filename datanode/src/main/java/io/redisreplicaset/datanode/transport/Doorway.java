@@ -17,16 +17,23 @@ import org.jspecify.annotations.Nullable;
 /// A connection to a port that takes TLS, until its session may hear of it. Then this handler leaves the pipeline.
 ///
 /// ```
-///   SILENT --the first byte begins a handshake--> WAITING --its turn--> SHAKING --done--> the session
-///      |                                             '---------------------'--failed, or too slow--> closed
+///   SILENT --the first byte begins a handshake--> GREETING --a whole record--> WAITING --its turn--> SHAKING
+///      |                                              '---------------------------'---------------------|
+///      |                                                              closed <--failed, or too slow-----|
+///      |                                                         the session <--done--------------------'
 ///      '--another byte, or none in time--> as `plain` says
 /// ```
 /// No request begins with that byte, which is a control character.
 final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQueue.Newcomer {
     private static final byte HANDSHAKE_RECORD = 22;
 
-    /// How long a handshake may keep its place while others wait for one.
-    private static final int CROWDED_SECONDS = 3;
+    /// A record begins with its type, a version of two bytes, and a length of two bytes (RFC 8446, 5.1).
+    private static final int HEADER_BYTES = 5;
+
+    private static final int MOST_RECORD_BYTES = 16_384;
+
+    /// How long a handshake may wait for its peer, and keep its place.
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// What becomes of a connection without TLS.
     enum Plain {
@@ -39,6 +46,7 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
 
     private enum State {
         SILENT,
+        GREETING,
         WAITING,
         SHAKING,
         OVER
@@ -49,9 +57,8 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
 
     private State state = State.SILENT;
     private @Nullable ChannelHandlerContext context;
-    private @Nullable Future<?> clock;
-    private int seconds;
-    private int shakingSeconds;
+    private @Nullable Future<?> deadline;
+    private @Nullable Future<?> stallCheck;
 
     /// What has come of the handshake before its turn.
     private ByteBuf hello = Unpooled.EMPTY_BUFFER;
@@ -69,7 +76,7 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
         switch (state) {
             case SILENT -> begin(ctx);
             case SHAKING -> enter(ctx);
-            case WAITING, OVER -> {}
+            case GREETING, WAITING, OVER -> {}
         }
     }
 
@@ -78,20 +85,14 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
         // A channel remembers its addresses, which the log may want when the socket is closed.
         Addresses _ = Addresses.of(ctx.channel());
         readsByItself = ctx.channel().config().isAutoRead();
-        clock = ctx.executor().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        deadline = ctx.executor().schedule(this::expire, Handshakes.DEADLINE_SECONDS, TimeUnit.SECONDS);
         handshakes.queue().came(this);
         ChannelFuture _ = ctx.channel().closeFuture().addListener(_ -> leave());
         ctx.read();
     }
 
-    private void tick() {
-        if (++seconds >= Handshakes.DEADLINE_SECONDS) {
-            giveUp("no handshake within " + Handshakes.DEADLINE_SECONDS + " seconds");
-        } else if (state == State.SHAKING
-                && ++shakingSeconds > CROWDED_SECONDS
-                && handshakes.queue().somebodyWaits()) {
-            giveUp("no handshake within " + CROWDED_SECONDS + " seconds, while others wait for theirs");
-        }
+    private void expire() {
+        giveUp("no handshake within " + Handshakes.DEADLINE_SECONDS + " seconds");
     }
 
     @Override
@@ -99,7 +100,7 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
         ByteBuf bytes = (ByteBuf) message;
         if (state == State.OVER || !bytes.isReadable()) {
             bytes.release();
-        } else if (state == State.WAITING || bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
+        } else if (state != State.SILENT || bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
             await(ctx, bytes);
         } else if (plain == Plain.SERVED) {
             enter(ctx);
@@ -111,7 +112,9 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
     }
 
     private void await(ChannelHandlerContext ctx, ByteBuf bytes) {
-        state = State.WAITING;
+        if (state == State.SILENT) {
+            state = State.GREETING;
+        }
         if (!handshakes.room().hasRoomFor(hello, bytes)) {
             bytes.release();
             turnAway(ctx, Handshakes.NO_ROOM);
@@ -119,7 +122,19 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
         }
         hello = handshakes.room().join(hello, bytes);
         ctx.channel().config().setAutoRead(false);
-        handshakes.queue().wantsHandshake(this);
+        if (!lacksRestOfRecord()) {
+            state = State.WAITING;
+            handshakes.queue().wantsHandshake(this);
+        }
+    }
+
+    /// A record that is too long is not waited for: TLS refuses it by its header.
+    private boolean lacksRestOfRecord() {
+        if (hello.readableBytes() < HEADER_BYTES) {
+            return true;
+        }
+        int length = hello.getUnsignedShort(hello.readerIndex() + HEADER_BYTES - Short.BYTES);
+        return length <= MOST_RECORD_BYTES && hello.readableBytes() < HEADER_BYTES + length;
     }
 
     @Override
@@ -130,15 +145,27 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
                 state = State.SHAKING;
                 ByteBuf first = hello;
                 hello = Unpooled.EMPTY_BUFFER;
-                handshakes.secureAccepted(ctx.channel(), readsByItself);
+                watchPeer(ctx, handshakes.secureAccepted(ctx.channel(), readsByItself), System.nanoTime());
                 ctx.pipeline().fireChannelRead(first).fireChannelReadComplete();
             }
         });
     }
 
+    /// The time that this node takes for its own steps is not held against the peer.
+    private void watchPeer(ChannelHandlerContext ctx, TlsIntake intake, long begunNanos) {
+        long leftNanos = STALL_NANOS - (System.nanoTime() - begunNanos - intake.computingNanos());
+        if (leftNanos <= 0) {
+            handshakes.queue().hasStalled(this);
+        } else {
+            long pauseNanos = intake.isComputing() ? STALL_NANOS : leftNanos;
+            stallCheck =
+                    ctx.executor().schedule(() -> watchPeer(ctx, intake, begunNanos), pauseNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        if (state == State.SILENT) {
+        if (state == State.SILENT || state == State.GREETING) {
             ctx.read();
         }
     }
@@ -178,8 +205,11 @@ final class Doorway extends ChannelInboundHandlerAdapter implements HandshakeQue
         handshakes.queue().left(this);
         hello.release();
         hello = Unpooled.EMPTY_BUFFER;
-        if (clock != null) {
-            clock.cancel(false);
+        if (deadline != null) {
+            deadline.cancel(false);
+        }
+        if (stallCheck != null) {
+            stallCheck.cancel(false);
         }
     }
 

@@ -32,6 +32,10 @@ final class Handshakes {
     private static final int MOST_NEWCOMERS = Math.clamp(HEAP_BYTES / (32 * 1024), 1024, 16_384);
 
     private static final int MOST_SHAKING = 128;
+
+    /// With the longest messages that a peer may send, one takes some 100 KiB of the heap.
+    private static final int MOST_STALLED = Math.clamp(HEAP_BYTES / (1024 * 1024), 32, 4096);
+
     private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Supplier<TlsContext> context;
@@ -47,7 +51,7 @@ final class Handshakes {
     /// Nor behind the links of clients that are passed on.
     private final ThreadPoolExecutor ofPassages = threads("tls-passage", 1);
 
-    private final HandshakeQueue queue = new HandshakeQueue(MOST_NEWCOMERS, MOST_SHAKING);
+    private final HandshakeQueue queue = new HandshakeQueue(MOST_NEWCOMERS, MOST_SHAKING, MOST_STALLED);
     private final RecordRoom room = new RecordRoom(HEAP_BYTES / 8);
 
     private long nextWarningNanos = System.nanoTime();
@@ -63,8 +67,9 @@ final class Handshakes {
     }
 
     /// @param readsByItself whether the connection is read behind the handshake without being asked
-    void secureAccepted(Channel accepted, boolean readsByItself) {
-        secure(accepted, context.get().serverEngine(), ofClients, readsByItself);
+    /// @return knows how much of the time is this node's own
+    TlsIntake secureAccepted(Channel accepted, boolean readsByItself) {
+        return secure(accepted, context.get().serverEngine(), ofClients, readsByItself);
     }
 
     void secureLink(Channel link) {
@@ -75,7 +80,7 @@ final class Handshakes {
         secure(link, context.get().clientEngine(), ofPassages, true);
     }
 
-    private void secure(Channel channel, SSLEngine engine, ThreadPoolExecutor threads, boolean readsByItself) {
+    private TlsIntake secure(Channel channel, SSLEngine engine, ThreadPoolExecutor threads, boolean readsByItself) {
         TlsIntake intake = new TlsIntake(threads);
         SslHandler tls = new SslHandler(engine, intake::compute);
         boolean isLink = engine.getUseClientMode();
@@ -89,6 +94,7 @@ final class Handshakes {
             return room.join(kept, arrived);
         });
         channel.pipeline().addFirst(intake, tls, new TlsGate(this, intake, engine, readsByItself));
+        return intake;
     }
 
     /// Gives a session what was read. A client on the port of the master is not read while it waits, except for what

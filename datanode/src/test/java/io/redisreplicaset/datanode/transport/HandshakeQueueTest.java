@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class HandshakeQueueTest {
     private final List<String> events = new ArrayList<>();
-    private final HandshakeQueue queue = new HandshakeQueue(3, 1);
+    private final HandshakeQueue queue = new HandshakeQueue(3, 1, 1);
 
     private HandshakeQueue.Newcomer silent(String name) {
         HandshakeQueue.Newcomer newcomer = new HandshakeQueue.Newcomer() {
@@ -36,14 +36,15 @@ final class HandshakeQueueTest {
     void a_place_that_is_free_goes_to_the_first_who_still_waits() {
         HandshakeQueue.Newcomer first = greeting("a");
         queue.left(greeting("b"));
-        greeting("c");
+        HandshakeQueue.Newcomer third = greeting("c");
         greeting("d");
 
         queue.left(first);
         queue.left(first);
 
         assertThat(events).containsExactly("a shakes", "c shakes");
-        assertThat(queue.somebodyWaits()).isTrue();
+        queue.left(third);
+        assertThat(events).endsWith("d shakes");
     }
 
     @Test
@@ -53,5 +54,29 @@ final class HandshakeQueueTest {
         List.of("c", "d", "e", "f").forEach(this::silent);
 
         assertThat(events).containsExactly("a shakes", "c goes", "d goes");
+    }
+
+    @Test
+    void the_place_of_one_that_stalls_goes_to_the_newest_and_the_first_to_stall_is_the_first_to_go() {
+        HandshakeQueue.Newcomer first = greeting("a");
+        greeting("b");
+        greeting("c");
+        HandshakeQueue.Newcomer newest = greeting("d");
+
+        queue.hasStalled(first);
+        assertThat(events).containsExactly("a shakes", "d shakes");
+
+        queue.hasStalled(newest);
+        assertThat(events).containsExactly("a shakes", "d shakes", "a goes", "c shakes");
+    }
+
+    @Test
+    void those_that_stall_stay_until_somebody_needs_their_room() {
+        queue.hasStalled(greeting("a"));
+        queue.hasStalled(greeting("b"));
+        assertThat(events).containsExactly("a shakes", "b shakes");
+
+        greeting("c");
+        assertThat(events).endsWith("a goes", "c shakes");
     }
 }

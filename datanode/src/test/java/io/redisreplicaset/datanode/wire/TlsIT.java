@@ -127,13 +127,16 @@ final class TlsIT {
         Secured node = new Secured(started.getLast(), port);
         node.say("CONFIG", "SET", "loglevel", "verbose");
         List<Wire> stalled = new ArrayList<>();
-        for (int i = 0; i < 150; i++) {
+        for (int i = 0; i < 450; i++) {
+            // Half a record; and a whole record with half a hello.
             stalled.add(new Wire(port).sendBytes(new byte[] {22, 3, 1, 2, 0, 1}));
+            stalled.add(new Wire(port).sendBytes(new byte[] {22, 3, 1, 0, 4, 1, 0, 1, 0}));
         }
 
-        node.server.awaitLog("while others wait for theirs");
-
         assertThat(redisCli(port, "PING")).isEqualTo("PONG");
+
+        assertThat(node.server.log()).as("the client has not waited for deadlines").doesNotContain("within 10 seconds");
+        node.server.awaitLog("while others wait for theirs");
         stalled.forEach(Wire::close);
         assertThat(Integer.parseInt(node.server.info("maxclients"))).isBetween(1000, 1300);
         assertThat(node.say("CONFIG", "SET", "maxclients", "2000")).endsWith("connections with TLS, got 2000");
