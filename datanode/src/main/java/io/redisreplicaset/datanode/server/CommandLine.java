@@ -67,6 +67,11 @@ record CommandLine(
             It listens on port 26379, where SENTINEL HELP lists its commands.
             The directives are those of redis-sentinel 7.0: config/docs/sentinel.md.""";
 
+    /// What the user has called, or could have.
+    static String program(List<String> words) {
+        return takeSentinelSwitch(new ArrayList<>(words)) ? "rrs-sentinel" : "rrs-node";
+    }
+
     static String usage(List<String> words) {
         return words.contains(SENTINEL) ? SENTINEL_USAGE : USAGE;
     }

@@ -77,7 +77,7 @@ public final class DataNodeMain {
             PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());
             node = DataNode.open(line);
         } catch (ConfigException | IOException | IllegalArgumentException | MemoryRefusedException refused) {
-            System.err.println("rrs-node: " + refused.getMessage());
+            System.err.println(CommandLine.program(arguments) + ": " + refused.getMessage());
             return START_FAILED;
         }
         Daemon.started();

@@ -128,4 +128,12 @@ final class SentinelMishapsIT {
         assertThat(help.inputReader().lines().toList()).first().asString().startsWith("Usage: rrs-sentinel ");
         assertThat(help.waitFor()).isZero();
     }
+
+    @Test
+    void an_error_at_the_start_bears_the_name_of_the_sentinel() throws IOException, InterruptedException {
+        Process start = new ProcessBuilder("target/dist/bin/rrs-sentinel", file().toString()).start();
+
+        assertThat(start.errorReader().lines().toList()).last().asString().startsWith("rrs-sentinel: can't read ");
+        assertThat(start.waitFor()).isOne();
+    }
 }
