@@ -20,8 +20,12 @@ final class Self {
     /// Epochs are counted one by one, so no honest Sentinel gets here; and there is room to count on behind it.
     static final long LAST_EPOCH = 1L << 62;
 
-    /// How far one message may move the epoch. A single lie then can't use up the numbers, and whoever is honestly
-    /// further ahead is reached with its next messages.
+    /// Up to here one message moves the epoch any distance, as it moves that of a redis-sentinel: a quorum of both
+    /// kinds stays together behind a lie. Half of the numbers are left.
+    private static final long LAST_LEAP = LAST_EPOCH / 2;
+
+    /// How far one message may move the epoch beyond [#LAST_LEAP]. A single lie then can't use up the numbers, and
+    /// whoever is honestly further ahead is reached with its next messages.
     static final long MAX_EPOCH_STEP = 1L << 32;
 
     private static final long SAVE_RETRY_MILLIS = 1000;
@@ -94,7 +98,7 @@ final class Self {
     /// @return whether this Sentinel is at least there now
     boolean reach(long heard, Group about) {
         if (heard > epoch && heard <= LAST_EPOCH) {
-            epoch = Math.min(heard, epoch + MAX_EPOCH_STEP);
+            epoch = Math.min(heard, Math.max(epoch, LAST_LEAP) + MAX_EPOCH_STEP);
             changed();
             about.warn("+new-epoch", Long.toString(epoch));
         }

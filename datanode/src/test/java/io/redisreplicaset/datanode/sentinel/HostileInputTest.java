@@ -51,6 +51,20 @@ final class HostileInputTest {
     }
 
     @Test
+    void a_failover_that_others_made_in_a_far_epoch_is_followed_at_once_and_the_next_one_counts_on() {
+        long far = 1L << 61;
+        world.servers.get(2).upstream = 0;
+
+        master.publish("10.0.0.9,26379," + STRANGER + "," + (far + 1) + ",m,10.0.0.1,6382," + (far + 1));
+        world.run(12_000);
+
+        assertThat(world.servers).extracting(server -> server.upstream).containsExactly(6382, 6382, 0);
+        world.servers.get(2).kill();
+        world.run(15_000);
+        assertThat(world.leaders).containsOnlyKeys(far + 2);
+    }
+
+    @Test
     void an_epoch_that_leaves_no_room_to_count_on_neither_wins_nor_stops_elections() {
         for (long epoch : List.of(Long.MAX_VALUE, Self.LAST_EPOCH)) {
             master.publish("10.0.0.9,26379," + STRANGER + "," + epoch + ",m,10.0.0.9,7000," + epoch);
@@ -133,7 +147,7 @@ final class HostileInputTest {
     void while_others_name_another_master_in_an_epoch_out_of_reach_no_server_is_converted() {
         SimServer theirs = world.servers.get(1);
         theirs.upstream = 0;
-        long far = 1L << 50;
+        long far = Self.LAST_EPOCH;
 
         for (int second = 0; second < 30; second++) {
             theirs.publish("10.0.0.9,26379," + STRANGER + "," + far + ",m,10.0.0.1,6381," + far);
