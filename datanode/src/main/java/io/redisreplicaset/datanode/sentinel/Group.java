@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.sentinel;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,9 +140,28 @@ final class Group {
 
     /// @return whether it is new, and has found a place
     boolean addReplica(Address address) {
-        return replicas.size() < MAX_REPLICAS
-                && servers().noneMatch(server -> server.isAt(address))
+        return servers().noneMatch(server -> server.isAt(address))
+                && findsRoomForReplica()
                 && replicas.add(new Server(this, address, false));
+    }
+
+    /// Replicas that come back under new addresses, as pods do, fill the list with time. Then the one that is down the
+    /// longest gives way, unless the master lists it and would bring it back at once. None goes during a failover.
+    private boolean findsRoomForReplica() {
+        if (replicas.size() == MAX_REPLICAS && failover == null) {
+            replicas.stream()
+                    .filter(replica ->
+                            replica.isDown && !master.report.replicas().contains(replica.address))
+                    .max(Comparator.comparingLong(replica -> replica.pulse.silenceMillis()))
+                    .ifPresent(this::forget);
+        }
+        return replicas.size() < MAX_REPLICAS;
+    }
+
+    private void forget(Server replica) {
+        replica.release();
+        replicas.remove(replica);
+        self.changed();
     }
 
     /// A name may come to stand for the master's address. A master that stayed among
@@ -149,9 +169,7 @@ final class Group {
     private void forgetAliases() {
         for (Server replica : List.copyOf(replicas)) {
             if (failover == null && master.isAt(replica.address)) {
-                replica.release();
-                replicas.remove(replica);
-                self.changed();
+                forget(replica);
             }
         }
     }
@@ -164,12 +182,12 @@ final class Group {
                 .findFirst()
                 .orElseGet(() -> new Server(this, address, true));
         replicas.remove(master);
-        if (replicas.size() < MAX_REPLICAS) {
+        failover = null;
+        if (findsRoomForReplica()) {
             replicas.add(old);
         } else {
             old.release();
         }
-        failover = null;
         agreement.beginAnew();
         servers().forEach(Server::beginAnew);
         self.changed();

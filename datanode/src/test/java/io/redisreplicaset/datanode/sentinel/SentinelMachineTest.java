@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -273,5 +274,40 @@ final class SentinelMachineTest {
         world.run(5000);
 
         assertThat(sentinel.master()).isEqualTo(6381);
+    }
+
+    private SimSentinel withAListFullOfReplicasThatAreGone() {
+        sentinel.kill();
+        List<String> file = new ArrayList<>(
+                List.of("sentinel monitor m 10.0.0.1 6380 1", "sentinel down-after-milliseconds m 1000"));
+        for (int i = 0; i < Group.MAX_REPLICAS; i++) {
+            file.add("sentinel known-replica m 10.0.0.1 " + (30_000 + i));
+        }
+        return new SimSentinel(world, 26390, file);
+    }
+
+    @Test
+    void replicas_that_are_gone_give_their_places_to_new_ones() {
+        SimSentinel crowded = withAListFullOfReplicasThatAreGone();
+        world.run(4000);
+
+        master.kill();
+        world.run(3000);
+
+        assertThat(crowded.master()).isEqualTo(6381);
+        assertThat(crowded.ask("master m")).contains("num-slaves, " + Group.MAX_REPLICAS);
+    }
+
+    @Test
+    void an_old_master_is_converted_however_many_replicas_are_gone() {
+        world.servers.get(1).upstream = 0;
+        world.servers.get(2).kill();
+        SimSentinel crowded = withAListFullOfReplicasThatAreGone();
+        world.run(2000);
+
+        crowded.machine.published(Hello.CHANNEL, "10.0.0.9,26379," + OTHER + ",1,m,10.0.0.1,6381,1");
+        world.run(20_000);
+
+        assertThat(master.upstream).isEqualTo(6381);
     }
 }
