@@ -135,7 +135,9 @@ final class TlsIT {
 
         assertThat(redisCli(port, "PING")).isEqualTo("PONG");
 
-        assertThat(node.server.log()).as("the client has not waited for deadlines").doesNotContain("within 10 seconds");
+        assertThat(node.server.log())
+                .as("the client has not waited for deadlines")
+                .doesNotContain("within 10 seconds");
         node.server.awaitLog("while others wait for theirs");
         stalled.forEach(Wire::close);
         assertThat(Integer.parseInt(node.server.info("maxclients"))).isBetween(1000, 1300);
