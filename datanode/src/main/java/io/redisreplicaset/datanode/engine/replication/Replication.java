@@ -58,13 +58,6 @@ public final class Replication
                 InfoSource,
                 SnapshotFacts,
                 ReplicaOptions.Effects {
-    private static final byte[] PING = Ascii.bytes("*1\r\n$4\r\nPING\r\n");
-    private static final byte[] GETACK = Ascii.bytes("*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$1\r\n*\r\n");
-    private static final long NANOS_A_SECOND = 1_000_000_000L;
-
-    /// Rounds of trimming a tick: what a slow replica made the backlog grow by is let go bit by bit.
-    private static final int TRIMS_A_TICK = 10;
-
     private static final int FAILOVER_ARGUMENTS = 4;
 
     private final EngineCore core;
@@ -73,11 +66,9 @@ public final class Replication
     private final ReplicaRoster roster;
     private final ReplicaRequests requests;
     private final ReplicaSnapshots snapshots;
-    private final RespWriter scratch = new RespWriter(256);
+    private final StreamUpkeep upkeep;
     private @Nullable Engine engine;
     private @Nullable Connected connected;
-    private boolean acksAreWanted;
-    private long lastPingNanos;
 
     /// What replication needs from the rest of the node.
     public record Ports(
@@ -103,7 +94,7 @@ public final class Replication
         this.roster = new ReplicaRoster(core, ports.outputs());
         this.requests = new ReplicaRequests(core, lineage, roster, ports.membership());
         this.snapshots = new ReplicaSnapshots(core, lineage, roster, ports.walks(), this);
-        this.lastPingNanos = core.clock().nanos();
+        this.upkeep = new StreamUpkeep(core, this, ports.membership(), lineage, roster, snapshots);
         core.propagation().closedWhile(() -> !writesHistory());
     }
 
@@ -352,17 +343,12 @@ public final class Replication
 
     @Override
     public void requestAcks() {
-        // GETACK would add to the history, which must stand still for FAILOVER. Replicas ack each second anyway.
-        acksAreWanted |= !isFailingOver();
+        upkeep.wantAcks();
     }
 
     @Override
     public void replicate(byte[]... arguments) {
-        if (core.stream().isKept() && writesHistory()) {
-            scratch.clear();
-            scratch.request(arguments);
-            core.stream().append(scratch.buffer(), 0, scratch.length());
-        }
+        upkeep.append(arguments);
     }
 
     @Override
@@ -423,46 +409,11 @@ public final class Replication
 
     @Override
     public void tick(long nowNanos) {
-        long backlogBytes = core.settings().whole(Directives.REPL_BACKLOG_BYTES);
-        for (int i = 0; i < TRIMS_A_TICK; i++) {
-            core.stream().capacity(backlogBytes);
-        }
+        upkeep.trimBacklog();
         follower().tick(nowNanos);
-        ping(nowNanos);
+        upkeep.ping(nowNanos);
         roster.tick(nowNanos);
-        endUnusedBacklog(nowNanos);
-    }
-
-    /// A top-level master speaks in the stream, so that all below it know that it is there.
-    private void ping(long nowNanos) {
-        long period = core.settings().whole(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_A_SECOND;
-        if (nowNanos - lastPingNanos < period) {
-            return;
-        }
-        lastPingNanos = nowNanos;
-        if (writesHistory() && core.stream().isKept() && !roster.attached().isEmpty() && !isFailingOver()) {
-            core.stream().append(PING, 0, PING.length);
-        }
-    }
-
-    private void endUnusedBacklog(long nowNanos) {
-        long ttlNanos = Math.multiplyExact(
-                Math.min(core.settings().whole(Directives.REPL_BACKLOG_TTL_SECONDS), Integer.MAX_VALUE),
-                NANOS_A_SECOND);
-        boolean isUnused = ttlNanos > 0
-                && writesHistory()
-                && !ports.membership().isMember()
-                && core.stream().isKept()
-                && roster.attached().isEmpty()
-                && snapshots.areNone()
-                && !isFailingOver()
-                && nowNanos - roster.nobodySinceNanos() > ttlNanos;
-        if (isUnused) {
-            lineage.forget();
-            core.log()
-                    .notice("Replication backlog freed after " + ttlNanos / NANOS_A_SECOND
-                            + " seconds without connected replicas.");
-        }
+        upkeep.endUnusedBacklog(nowNanos);
     }
 
     @Override
@@ -471,12 +422,7 @@ public final class Replication
         follower().endOfTurn(nowNanos);
         connected().cycles().endOfTurn();
         snapshots.serve(nowNanos);
-        if (acksAreWanted) {
-            acksAreWanted = false;
-            if (writesHistory() && core.stream().isKept()) {
-                core.stream().append(GETACK, 0, GETACK.length);
-            }
-        }
+        upkeep.askForAcks();
         roster.pump();
     }
 

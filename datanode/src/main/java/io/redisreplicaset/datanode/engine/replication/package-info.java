@@ -3,6 +3,7 @@
 /// | file | what |
 /// |---|---|
 /// | [Replication] | the commands of replication, and the work of each turn |
+/// | `StreamUpkeep` | pings and GETACK in the stream; how much of the backlog is kept |
 /// | [MemberReplication] | what a set's membership has replication do |
 /// | [SetReplication] | does that, in place of `REPLICAOF` |
 /// | [Failover] | FAILOVER: a master of no set changes places with a replica |

@@ -1,0 +1,114 @@
+package io.redisreplicaset.datanode.engine.replication;
+
+import io.redisreplicaset.datanode.command.ReplicationControl;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.ReplicationLineage;
+import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaRoster;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaSnapshots;
+import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.text.Ascii;
+
+/// What happens to the stream though no data change: the words that a master adds of itself, and how much of the
+/// backlog is kept. Owned by the loop's thread.
+final class StreamUpkeep {
+    private static final byte[] PING = Ascii.bytes("*1\r\n$4\r\nPING\r\n");
+    private static final byte[] GETACK = Ascii.bytes("*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$1\r\n*\r\n");
+    private static final long NANOS_A_SECOND = 1_000_000_000L;
+
+    /// Rounds of trimming a tick: what a slow replica made the backlog grow by is let go bit by bit.
+    private static final int TRIMS_A_TICK = 10;
+
+    private final EngineCore core;
+    private final ReplicationControl replication;
+    private final SetMembership membership;
+    private final ReplicationLineage lineage;
+    private final ReplicaRoster roster;
+    private final ReplicaSnapshots snapshots;
+    private final RespWriter scratch = new RespWriter(256);
+    private boolean acksAreWanted;
+    private long lastPingNanos;
+
+    StreamUpkeep(
+            EngineCore core,
+            ReplicationControl replication,
+            SetMembership membership,
+            ReplicationLineage lineage,
+            ReplicaRoster roster,
+            ReplicaSnapshots snapshots) {
+        this.core = core;
+        this.replication = replication;
+        this.membership = membership;
+        this.lineage = lineage;
+        this.roster = roster;
+        this.snapshots = snapshots;
+        this.lastPingNanos = core.clock().nanos();
+    }
+
+    /// Adds a request that no command has caused, where this node writes the history.
+    void append(byte[]... arguments) {
+        if (core.stream().isKept() && replication.writesHistory()) {
+            scratch.clear();
+            scratch.request(arguments);
+            core.stream().append(scratch.buffer(), 0, scratch.length());
+        }
+    }
+
+    void wantAcks() {
+        // GETACK would add to the history, which must stand still for FAILOVER. Replicas ack each second anyway.
+        acksAreWanted |= !replication.isFailingOver();
+    }
+
+    /// One GETACK for all who have wanted acks in this turn.
+    void askForAcks() {
+        if (acksAreWanted) {
+            acksAreWanted = false;
+            if (replication.writesHistory() && core.stream().isKept()) {
+                core.stream().append(GETACK, 0, GETACK.length);
+            }
+        }
+    }
+
+    void trimBacklog() {
+        long backlogBytes = core.settings().whole(Directives.REPL_BACKLOG_BYTES);
+        for (int i = 0; i < TRIMS_A_TICK; i++) {
+            core.stream().capacity(backlogBytes);
+        }
+    }
+
+    /// A top-level master speaks in the stream, so that all below it know that it is there.
+    void ping(long nowNanos) {
+        long period = core.settings().whole(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_A_SECOND;
+        if (nowNanos - lastPingNanos < period) {
+            return;
+        }
+        lastPingNanos = nowNanos;
+        if (replication.writesHistory()
+                && core.stream().isKept()
+                && !roster.attached().isEmpty()
+                && !replication.isFailingOver()) {
+            core.stream().append(PING, 0, PING.length);
+        }
+    }
+
+    void endUnusedBacklog(long nowNanos) {
+        long ttlNanos = Math.multiplyExact(
+                Math.min(core.settings().whole(Directives.REPL_BACKLOG_TTL_SECONDS), Integer.MAX_VALUE),
+                NANOS_A_SECOND);
+        boolean isUnused = ttlNanos > 0
+                && replication.writesHistory()
+                && !membership.isMember()
+                && core.stream().isKept()
+                && roster.attached().isEmpty()
+                && snapshots.areNone()
+                && !replication.isFailingOver()
+                && nowNanos - roster.nobodySinceNanos() > ttlNanos;
+        if (isUnused) {
+            lineage.forget();
+            core.log()
+                    .notice("Replication backlog freed after " + ttlNanos / NANOS_A_SECOND
+                            + " seconds without connected replicas.");
+        }
+    }
+}
