@@ -16,7 +16,6 @@ import io.redisreplicaset.datanode.engine.ReplicationLineage;
 import io.redisreplicaset.datanode.engine.SetMembership;
 import io.redisreplicaset.datanode.engine.replicas.ReplicaOptions;
 import io.redisreplicaset.datanode.engine.replicas.ReplicaOutput;
-import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
 import io.redisreplicaset.datanode.engine.replicas.ReplicaRequests;
 import io.redisreplicaset.datanode.engine.replicas.ReplicaRoster;
 import io.redisreplicaset.datanode.engine.replicas.ReplicaSnapshots;
@@ -32,7 +31,6 @@ import io.redisreplicaset.datanode.engine.upstream.ReplicaIntake;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamLoads;
-import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.replica.UpstreamLink;
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -52,12 +50,7 @@ import org.jspecify.annotations.Nullable;
 /// A master's clients write the history; a replica's upstream does. In either case one stream has it, so a node
 /// that changes sides keeps what it has, and others go on with it.
 public final class Replication
-        implements ReplicationControl,
-                ShutdownParties.Replicas,
-                EnginePart,
-                InfoSource,
-                SnapshotFacts,
-                ReplicaOptions.Effects {
+        implements ReplicationControl, ShutdownParties.Replicas, EnginePart, InfoSource, SnapshotFacts {
     private static final int FAILOVER_ARGUMENTS = 4;
 
     private final EngineCore core;
@@ -85,7 +78,8 @@ public final class Replication
             ReplicationInfo info,
             SetReplication ofTheSet,
             Failover failover,
-            CycleProbes cycles) {}
+            CycleProbes cycles,
+            ReplicaReports reports) {}
 
     public Replication(EngineCore core, Ports ports) {
         this.core = core;
@@ -108,12 +102,14 @@ public final class Replication
         UpstreamFollower follower =
                 new UpstreamFollower(core, itsEngine, ports.membership(), ports.connector(), intake);
         Failover failover = new Failover(core, itsEngine, this, lineage, roster, follower);
+        CycleProbes cycles = new CycleProbes(core.runId(), roster, follower);
         connected = new Connected(
                 follower,
                 new ReplicationInfo(core, lineage, roster, follower, failover, this::writesHistory),
                 new SetReplication(core, lineage, roster, follower, this::becomeReplica),
                 failover,
-                new CycleProbes(core.runId(), roster, follower));
+                cycles,
+                new ReplicaReports(core.log(), ports.membership(), roster, follower, cycles));
     }
 
     public LinkReport link() {
@@ -281,39 +277,12 @@ public final class Replication
             }
             return;
         }
-        ReplicaOptions.take(in, roster.peer(in.client()), this);
+        ReplicaOptions.take(in, roster.peer(in.client()), connected().reports());
     }
 
-    @Override
-    public void acked(ReplicaPeer peer, long offset) {
-        roster.acked(peer, offset);
-    }
-
-    @Override
-    public void memberAcked(ReplicaPeer peer, String nodeId, long epoch, long offset) {
-        if (!ports.membership().acked(nodeId, epoch, offset)) {
-            core.log().warning("Replica " + peer.name() + " acked what can't be true, and is let go");
-            roster.drop(peer);
-            return;
-        }
-        follower().relayAck(nodeId, epoch, offset);
-    }
-
-    @Override
-    public void probed(String probe) {
-        connected().cycles().received(probe);
-    }
-
-    @Override
+    /// The upstream is to hear how far this node is.
     public void ackWanted() {
         follower().ackWanted();
-    }
-
-    @Override
-    public String greeted(ReplicaPeer peer, ReplicaHello hello) {
-        String reply = ports.membership().replicaGreeted(hello);
-        peer.hello = reply.startsWith("+") ? hello : null;
-        return reply;
     }
 
     @Override

@@ -4,6 +4,7 @@
 /// |---|---|
 /// | [Replication] | the commands of replication, and the work of each turn |
 /// | `StreamUpkeep` | pings and GETACK in the stream; how much of the backlog is kept |
+/// | `ReplicaReports` | who hears of a replica's greeting, acks and probes |
 /// | [MemberReplication] | what a set's membership has replication do |
 /// | [SetReplication] | does that, in place of `REPLICAOF` |
 /// | [Failover] | FAILOVER: a master of no set changes places with a replica |

@@ -1,0 +1,47 @@
+package io.redisreplicaset.datanode.engine.replication;
+
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaOptions;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaPeer;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaRoster;
+import io.redisreplicaset.datanode.engine.upstream.UpstreamFollower;
+import io.redisreplicaset.datanode.membership.ReplicaHello;
+
+/// Takes what a replica reports by REPLCONF to whom it concerns: the roster, the set, or this node's own upstream.
+record ReplicaReports(
+        NodeLog log, SetMembership membership, ReplicaRoster roster, UpstreamFollower follower, CycleProbes cycles)
+        implements ReplicaOptions.Effects {
+
+    @Override
+    public void acked(ReplicaPeer peer, long offset) {
+        roster.acked(peer, offset);
+    }
+
+    @Override
+    public void memberAcked(ReplicaPeer peer, String nodeId, long epoch, long offset) {
+        if (!membership.acked(nodeId, epoch, offset)) {
+            log.warning("Replica " + peer.name() + " acked what can't be true, and is let go");
+            roster.drop(peer);
+            return;
+        }
+        follower.relayAck(nodeId, epoch, offset);
+    }
+
+    @Override
+    public void probed(String probe) {
+        cycles.received(probe);
+    }
+
+    @Override
+    public void ackWanted() {
+        follower.ackWanted();
+    }
+
+    @Override
+    public String greeted(ReplicaPeer peer, ReplicaHello hello) {
+        String reply = membership.replicaGreeted(hello);
+        peer.hello = reply.startsWith("+") ? hello : null;
+        return reply;
+    }
+}
