@@ -175,7 +175,7 @@ public final class AofAtStart implements EnginePart {
         }
         file.ports.worker().await(file.writer.folder()::resume);
         file.writer.resume();
-        file.rewrites.noteSize();
+        file.rewrites.resumed();
         // The last seal says that the file holds every acked write. If this process will ack writes before they are
         // fsynced, the file needs a seal without that promise first: after a crash the old one would be believed.
         if (saysSo && !file.writer.history().vouches() && !file.writer.flush()) {

@@ -89,9 +89,10 @@ final class AofRewrites {
         isAsked = true;
     }
 
-    /// Growth is measured from the present size.
-    void noteSize() {
-        baseBytes = writer.folder().bytes();
+    /// The file of an earlier process goes on. Its increments count as growth: else each restart would put the next
+    /// rewrite off until the file has doubled once more, and the volume may have no room for a base by then.
+    void resumed() {
+        baseBytes = writer.folder().baseBytes();
     }
 
     long baseBytes() {
@@ -216,7 +217,7 @@ final class AofRewrites {
             return;
         }
         writer.rebased();
-        noteSize();
+        baseBytes = writer.folder().bytes();
         failures = 0;
         core.log().notice("Background AOF rewrite finished successfully");
         removeReplaced(() -> end(rewrite));

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///   a rewrite:     base 1, incr 1 --rotate--> base 1, incr 1, incr 2 --rebase--> base 2, incr 2
 ///   other data:    base 1, incr 1 --beginUnlisted--> the same        --rebase--> base 2, incr 2
 /// ```
-/// Belongs to the disk's thread, but for [#newBase] and [#bytes].
+/// Belongs to the disk's thread, but for [#newBase], [#bytes] and [#baseBytes].
 public final class AofFolder {
     private static final int BLOCK_BYTES = 256 * 1024;
     private static final int MAX_MANIFEST_BYTES = 4 * 1024 * 1024;
@@ -42,6 +42,7 @@ public final class AofFolder {
     private @Nullable ByteBuffer block;
     private boolean isListed;
     private volatile long bytes;
+    private volatile long baseBytes;
 
     /// @param parent `dir`
     /// @param name `appenddirname`
@@ -56,6 +57,11 @@ public final class AofFolder {
     /// What the listed parts take together.
     public long bytes() {
         return bytes;
+    }
+
+    /// What the listed base takes; 0 where there is none.
+    public long baseBytes() {
+        return baseBytes;
     }
 
     /// @param number another one for each base: one that was given up may still be written
@@ -312,8 +318,11 @@ public final class AofFolder {
     }
 
     private void count() {
-        bytes = manifest.parts().stream()
-                .mapToLong(part -> folder.resolve(part.name()).toFile().length())
-                .sum();
+        bytes = manifest.parts().stream().mapToLong(this::bytesOf).sum();
+        baseBytes = manifest.base().map(this::bytesOf).orElse(0L);
+    }
+
+    private long bytesOf(Part part) {
+        return folder.resolve(part.name()).toFile().length();
     }
 }

@@ -62,6 +62,37 @@ final class AofAtStartTest {
     }
 
     @Test
+    void a_rewrite_that_a_crash_has_ended_is_due_again_at_the_next_start() {
+        AofNode first = AofNode.alone(folder, "auto-aof-rewrite-min-size 1kb");
+        first.ask("SET a " + "x".repeat(2000));
+        first.walker.hangs = true;
+        first.pass(100);
+        assertThat(first.info()).contains("aof_rewrite_in_progress:1");
+
+        AofNode again = AofNode.alone(folder, "auto-aof-rewrite-min-size 1kb");
+        again.pass(100);
+
+        assertThat(again.part("2.base.rdb")).exists();
+        assertThat(again.part("1.incr.aof")).doesNotExist();
+    }
+
+    @Test
+    void a_file_that_is_mostly_its_base_is_not_rewritten_at_the_start() {
+        AofNode first = AofNode.alone(folder, "rdbcompression no");
+        first.ask("SET a " + "x".repeat(2000));
+        first.ask("BGREWRITEAOF");
+        first.ask("SET b 1");
+
+        AofNode again = AofNode.alone(folder, "auto-aof-rewrite-min-size 1kb");
+        again.pass(100);
+
+        assertThat(again.info())
+                .contains(
+                        "aof_rewrites:0",
+                        "aof_base_size:" + again.part("2.base.rdb").toFile().length());
+    }
+
+    @Test
     void a_damaged_file_is_refused_and_vouches_for_nothing_after_its_repair() throws IOException {
         AofNode first = AofNode.member(folder);
         first.ask("SET a early");
