@@ -68,6 +68,10 @@ final class CommandGrants {
         }
     }
 
+    long heapBytes() {
+        return firstArguments.values().stream().mapToLong(RuleCost::of).sum();
+    }
+
     boolean hasAll() {
         return granted.cardinality() == known.ofTheFuture().number() + 1;
     }

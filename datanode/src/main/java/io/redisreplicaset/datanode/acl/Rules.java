@@ -86,18 +86,18 @@ public final class Rules {
     /// @throws RuleException a parenthesis is not closed
     static List<String> joined(List<String> words) throws RuleException {
         List<String> rules = new ArrayList<>();
-        String open = null;
+        StringBuilder open = null;
         String beginning = "";
         for (String word : words) {
             if (word.startsWith("(") && !word.endsWith(")")) {
-                open = word;
+                open = new StringBuilder(word);
                 beginning = word;
             } else if (open == null) {
                 rules.add(word);
             } else {
-                open += " " + word;
+                open.append(' ').append(word);
                 if (word.endsWith(")")) {
-                    rules.add(open);
+                    rules.add(open.toString());
                     open = null;
                 }
             }
@@ -252,6 +252,11 @@ public final class Rules {
     }
 
     // ------------------------------------------------------------------ what they say
+
+    long heapBytes() {
+        return RuleCost.of(passwords)
+                + selectors.stream().mapToLong(Selector::heapBytes).sum();
+    }
 
     public List<String> flags() {
         List<String> flags = new ArrayList<>();

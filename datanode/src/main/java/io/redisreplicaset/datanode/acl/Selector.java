@@ -225,6 +225,13 @@ public final class Selector {
 
     // ------------------------------------------------------------------ what it says
 
+    long heapBytes() {
+        return RuleCost.SELECTOR_BYTES
+                + RuleCost.of(keys.keySet())
+                + RuleCost.of(channels.keySet())
+                + commands.heapBytes();
+    }
+
     public String commandRules() {
         return commands.rules();
     }

@@ -16,12 +16,14 @@ public final class User {
     private final String name;
     private Rules rules;
     private boolean mayDoAll;
+    private long heapBytes;
     private @Nullable String text;
 
     User(String name, Rules rules) {
         this.name = name;
         this.rules = rules;
         this.mayDoAll = rules.opensAll();
+        this.heapBytes = heapBytes(name, rules);
     }
 
     /// With a character for each byte, as [RuleText] has it.
@@ -36,7 +38,16 @@ public final class User {
     void rules(Rules value) {
         rules = value;
         mayDoAll = value.opensAll();
+        heapBytes = heapBytes(name, value);
         text = null;
+    }
+
+    static long heapBytes(String name, Rules rules) {
+        return RuleCost.of(name) + rules.heapBytes();
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     /// No command, key or channel is closed to this user: all that is asked of most users.

@@ -55,6 +55,13 @@ public final class Users {
     /// @return the rules before; those of a new user allow nothing
     /// @throws RuleException the name can't be had, or there is a rule that is none
     public Rules set(String name, List<String> words) throws RuleException {
+        return set(name, words, Long.MAX_VALUE);
+    }
+
+    /// The same for a client, who may not fill the heap.
+    ///
+    /// @param mostBytes what all users may take together. A change that takes no more than before is never refused
+    public Rules set(String name, List<String> words, long mostBytes) throws RuleException {
         requireFree(name);
         User user = byName.get(name);
         Rules before = user == null ? new Rules(commands, opensChannelsFirst.getAsBoolean()) : user.rules();
@@ -66,12 +73,22 @@ public final class Users {
                 throw refused.in(rule);
             }
         }
+        long more = User.heapBytes(name, after) - (user == null ? 0 : user.heapBytes());
+        long all = more + byName.values().stream().mapToLong(User::heapBytes).sum();
+        if (more > 0 && all > mostBytes) {
+            throw tooLarge(mostBytes, all);
+        }
         if (user == null) {
             byName.put(name, new User(name, after));
         } else {
             user.rules(after);
         }
         return before;
+    }
+
+    public static RuleException tooLarge(long mostBytes, long bytes) {
+        return new RuleException(
+                "users and their rules may take " + mostBytes + " bytes on a node of this size, these take " + bytes);
     }
 
     private static void requireFree(String name) throws RuleException {

@@ -10,6 +10,7 @@
 /// | [KnownCommands], [KnownCommand], [Category], [Channels] | what rules know of commands; the commands say it |
 /// | [NamedKey], [KeyAccess] | a key of a request; what is done with it |
 /// | `UserLines`, `Glob`, [RuleText], [RuleException] | files of users; patterns; rules as text; what is no rule |
+/// | [RuleCost] | how much of the heap users take |
 /// | [AclLog] | what was refused lately |
 ///
 /// ```

@@ -154,4 +154,18 @@ final class UsersTest {
 
         assertThat(users.all()).extracting(User::name).containsExactly("bob", "default");
     }
+
+    @Test
+    void users_grow_only_within_their_room_and_can_always_shrink() throws RuleException {
+        List<String> pattern = List.of("~" + "x".repeat(1000));
+        users.set("ann", pattern, 6000);
+
+        assertThatExceptionOfType(RuleException.class)
+                .isThrownBy(() -> users.set("bob", pattern, 6000))
+                .withMessageStartingWith("users and their rules may take 6000 bytes on a node of this size");
+        assertThat(users.find("bob")).isNull();
+
+        users.set("ann", List.of("resetkeys"), 0);
+        users.set("bob", pattern, 6000);
+    }
 }

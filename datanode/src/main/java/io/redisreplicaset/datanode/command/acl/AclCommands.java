@@ -9,6 +9,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.acl.Denial;
 import io.redisreplicaset.datanode.acl.KnownCommand;
+import io.redisreplicaset.datanode.acl.RuleCost;
 import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.Rules;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class AclCommands {
     private static final int MOST_PASSWORD_BITS = 4096;
     private static final int USUAL_PASSWORD_BITS = 256;
+
+    /// Users live on the heap.
+    private static final long MOST_USERS_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private AclCommands() {}
 
@@ -184,16 +188,12 @@ public final class AclCommands {
     }
 
     private static void setUser(Invocation in) {
-        List<String> rules = new ArrayList<>();
-        for (int i = 2; i < in.count(); i++) {
-            in.secret(i);
-            rules.add(ruleText(in, i));
-        }
+        List<String> rules = nameAndRules(in);
         Users users = in.node().access().users();
         String name = rules.removeFirst();
         Rules before;
         try {
-            before = users.set(name, rules);
+            before = users.set(name, rules, MOST_USERS_BYTES);
         } catch (RuleException refused) {
             throw new ErrorReply("ERR " + refused.text());
         }
@@ -202,6 +202,24 @@ public final class AclCommands {
             LostConnections.closeThoseWithoutChannels(in, user, before);
         }
         in.reply().ok();
+    }
+
+    /// They are refused before they are read, where they alone could be too many.
+    private static List<String> nameAndRules(Invocation in) {
+        for (int i = 2; i < in.count(); i++) {
+            in.secret(i);
+        }
+        List<String> words = new ArrayList<>();
+        long bytes = 0;
+        for (int i = 2; i < in.count(); i++) {
+            words.add(ruleText(in, i));
+            bytes += RuleCost.atMost(words.getLast());
+            if (bytes > MOST_USERS_BYTES) {
+                throw new ErrorReply(
+                        "ERR " + Users.tooLarge(MOST_USERS_BYTES, bytes).text());
+            }
+        }
+        return words;
     }
 
     private static void deleteUsers(Invocation in) {
