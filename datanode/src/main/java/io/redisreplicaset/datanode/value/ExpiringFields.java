@@ -317,7 +317,10 @@ final class ExpiringFields {
             int at = find(row, field, offset, length);
             boolean isSmall = parts.limits().packsInHash(length)
                     && parts.limits().packsInHash(valueLength)
-                    && parts.limits().packsHash(row.size() / STRIDE + (at == 0 ? 1 : 0));
+                    && parts.limits()
+                            .packsHash(
+                                    row.size() / STRIDE + (at == 0 ? 1 : 0),
+                                    (long) row.length() + length + valueLength);
             if (isSmall || !hash.hasRoomToUnpack(row)) {
                 boolean losesTime = at != 0 && !keepsTime && timeAt(row, at) != HashValue.STAYS;
                 if (at != 0 && !losesTime) {

@@ -183,7 +183,8 @@ public final class HashValue extends Compound {
             int at = row.find(field, offset, length, row.first(), 1);
             boolean isSmall = parts.limits().packsInHash(length)
                     && parts.limits().packsInHash(valueLength)
-                    && parts.limits().packsHash(row.size() / 2 + (at == 0 ? 1 : 0));
+                    && parts.limits()
+                            .packsHash(row.size() / 2 + (at == 0 ? 1 : 0), (long) row.length() + length + valueLength);
             if (isSmall || !hasRoomToUnpack(row)) {
                 if (at == 0) {
                     row.insertBefore(0, field, offset, length);

@@ -9,7 +9,8 @@ public final class PackingLimits {
     /// For a row that is bounded by the number of its elements.
     private static final int MOST_ROW_BYTES = 8192;
 
-    private static final long MOST_STREAM_ROW_BYTES = 1 << 30;
+    /// Whatever the settings say: a row of a hash or a stream passes the heap whole, in a snapshot for example.
+    private static final long MOST_WHOLE_ROW_BYTES = 1 << 20;
 
     private long hashFields = 512;
     private long hashBytes = 64;
@@ -60,7 +61,7 @@ public final class PackingLimits {
     /// @param bytes `stream-node-max-bytes`: 0 for as many as a row can have
     public void streams(long entries, long bytes) {
         streamEntries = entries;
-        streamBytes = bytes == 0 ? MOST_STREAM_ROW_BYTES : Math.min(bytes, MOST_STREAM_ROW_BYTES);
+        streamBytes = bytes == 0 ? MOST_WHOLE_ROW_BYTES : Math.min(bytes, MOST_WHOLE_ROW_BYTES);
     }
 
     /// Entries of a stream that a row takes.
@@ -68,8 +69,9 @@ public final class PackingLimits {
         return streamEntries;
     }
 
-    boolean packsHash(long fields) {
-        return fields <= hashFields;
+    /// @param rowBytes of the row with what is added
+    boolean packsHash(long fields, long rowBytes) {
+        return fields <= hashFields && rowBytes <= MOST_WHOLE_ROW_BYTES;
     }
 
     boolean packsInHash(int bytes) {

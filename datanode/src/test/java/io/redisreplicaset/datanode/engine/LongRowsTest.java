@@ -1,0 +1,33 @@
+package io.redisreplicaset.datanode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/// A row passes the heap whole, so no setting lets it grow without end.
+final class LongRowsTest {
+    private static final String VALUE = "x".repeat(400_000);
+
+    private final ClientUnderTest client =
+            new EngineUnderTest("hash-max-listpack-value 1000000", "stream-node-max-bytes 0").client();
+
+    @Test
+    void a_hash_is_packed_up_to_a_megabyte() {
+        client.send("HSET", "h", "a", VALUE, "b", VALUE);
+        assertThat(client.send("OBJECT ENCODING h")).contains("listpack");
+
+        client.send("HSET", "h", "c", VALUE);
+
+        assertThat(client.send("OBJECT ENCODING h")).contains("hashtable");
+    }
+
+    @Test
+    void a_stream_begins_a_new_row_after_a_megabyte() {
+        for (int i = 0; i < 3; i++) {
+            client.send("XADD", "x", "*", "field", VALUE);
+        }
+
+        // It takes whole rows only.
+        assertThat(client.send("XTRIM x MAXLEN ~ 1 LIMIT 0")).isEqualTo(":2");
+    }
+}
