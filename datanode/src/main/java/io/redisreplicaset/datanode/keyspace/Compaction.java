@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.memory.MemoryRefusedException;
 import io.redisreplicaset.datanode.structure.Databases;
+import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.structure.Places;
 import io.redisreplicaset.datanode.structure.Table;
 import io.redisreplicaset.datanode.value.Compound;
@@ -14,22 +15,22 @@ import java.util.Deque;
 /// Moves keys out of sparse parts of the memory, so that the system gets those back. It goes through all databases
 /// in slices, while commands change them.
 final class Compaction {
-    /// A key with a large value, which takes slices of its own.
-    @SuppressWarnings("ArrayRecordComponent") // compared by no one
-    private record Large(int database, byte[] key) {}
-
     private final Memory memory;
+    private final KeyHash hashing;
     private final Records records;
     private final StoredKey met;
     private boolean isRunning;
     private int database;
     private int bucket;
     private boolean hasMetAllKeys;
-    private final Deque<Large> large = new ArrayDeque<>();
+
+    /// Keys with large values, which take slices of their own.
+    private final Deque<KeyMark> large = new ArrayDeque<>();
     private long placeInLarge;
 
     Compaction(ValueParts values, Records records) {
         this.memory = values.memory();
+        this.hashing = values.hashing();
         this.records = records;
         this.met = new StoredKey(memory);
     }
@@ -48,9 +49,9 @@ final class Compaction {
 
     void goOn(Databases databases, int mostBuckets) {
         try {
-            Large next = large.peekFirst();
+            KeyMark next = large.peekFirst();
             if (next != null) {
-                goOnInside(next, databases.table(next.database));
+                goOnInside(next, databases.table(next.database()));
             } else if (hasMetAllKeys) {
                 end();
             } else {
@@ -99,7 +100,7 @@ final class Compaction {
         if (key.isCompound()) {
             Compound value = records.compound(key);
             if (value.isLarge()) {
-                large.add(new Large(database, key.bytes()));
+                large.add(KeyMark.of(database, key, hashing));
             } else {
                 value.compact(0);
             }
@@ -108,12 +109,9 @@ final class Compaction {
     }
 
     /// The key may have another value by now, or none: then there is little to do, or nothing.
-    private void goOnInside(Large next, Table table) {
-        int hash = table.hash(next.key, 0, next.key.length);
-        long slot = table.find(hash, next.key, 0, next.key.length);
-        StoredKey key = slot == 0 ? null : met.of(table.record(slot));
-        placeInLarge =
-                key == null || !key.isCompound() ? 0 : records.compound(key).compact(placeInLarge);
+    private void goOnInside(KeyMark next, Table table) {
+        boolean isThere = next.isIn(table, met, hashing) && met.isCompound();
+        placeInLarge = isThere ? records.compound(met).compact(placeInLarge) : 0;
         if (placeInLarge == 0) {
             large.removeFirst();
         }

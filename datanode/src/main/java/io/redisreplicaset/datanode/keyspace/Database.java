@@ -113,6 +113,16 @@ public final class Database {
         return find(key, 0, key.length);
     }
 
+    KeyMark mark(StoredKey key) {
+        return KeyMark.of(index, key, hashing);
+    }
+
+    @Nullable
+    StoredKey find(KeyMark mark) {
+        StoredKey view = views.next();
+        return mark.isIn(table, view, hashing) ? view : null;
+    }
+
     public int hash(byte[] key, int offset, int length) {
         return hashing.hash(key, offset, length);
     }

@@ -13,19 +13,8 @@ public final class EvictionPool {
     /// A key that may go, and the database that it is in.
     public record Victim(Database database, StoredKey key) {}
 
-    private static final class Candidate {
-        /// The higher, the sooner it goes.
-        final long rank;
-
-        final int database;
-        final byte[] key;
-
-        Candidate(long rank, int database, byte[] key) {
-            this.rank = rank;
-            this.database = database;
-            this.key = key;
-        }
-    }
+    /// @param rank the higher, the sooner it goes
+    private record Candidate(long rank, KeyMark key) {}
 
     private final Keyspace keyspace;
     private final RandomGenerator random;
@@ -87,7 +76,7 @@ public final class EvictionPool {
     }
 
     private @Nullable Victim stillThere(Candidate candidate, EvictionPolicy policy) {
-        Database database = keyspace.database(candidate.database);
+        Database database = keyspace.database(candidate.key.database());
         StoredKey key = database.find(candidate.key);
         return key == null || (policy.takesOnlyExpiring() && !key.hasExpiry()) ? null : new Victim(database, key);
     }
@@ -134,7 +123,7 @@ public final class EvictionPool {
             System.arraycopy(candidates, place, candidates, place + 1, count - place);
             count++;
         }
-        candidates[place] = new Candidate(rank, database.index(), key.bytes());
+        candidates[place] = new Candidate(rank, database.mark(key));
     }
 
     private long rankAt(int place) {

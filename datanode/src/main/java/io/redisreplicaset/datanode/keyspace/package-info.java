@@ -15,6 +15,7 @@
 /// | [AccessClock] | when or how often a key was used |
 /// | `KeyRecord`, `Records` | how a key lies in memory; making, changing and freeing that |
 /// | [EvictionPolicy], [EvictionPool] | which keys go when memory is spent |
+/// | `KeyMark` | a key that is remembered without its name |
 /// | `Provision` | memory for a command, before it changes anything |
 /// | `Remains`, `Compaction` | freeing and moving much memory in slices |
 /// | `KeyViews`, `KeyspaceParts` | objects that are used again and again; what databases share |

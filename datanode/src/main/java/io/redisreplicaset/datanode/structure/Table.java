@@ -100,6 +100,11 @@ public final class Table {
         return Chain.find(memory, layout, bucketOf(hash), tag(hash), key, offset, length);
     }
 
+    /// Whether a record is where a hash leads. The record itself is not read: it may have been freed.
+    public boolean has(int hash, int record) {
+        return Chain.slotOf(memory, bucketOf(hash), record) != 0;
+    }
+
     /// The slot of a record that is in the table.
     public long slotOf(int hash, int record) {
         long slot = Chain.slotOf(memory, bucketOf(hash), record);
