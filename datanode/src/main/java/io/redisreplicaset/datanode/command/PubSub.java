@@ -157,6 +157,7 @@ public final class PubSub {
             }
             client.deliver(scratch.buffer(), 0, scratch.length());
         }
+        scratch.clear(); // a large message would stay on the heap
         return clients.size();
     }
 

@@ -21,6 +21,7 @@ final class Admission {
     private final AccessControl access;
     private final Journal journal;
     private final MemoryUse memoryUse;
+    private final FreeHeap freeHeap;
     private final LoadProgress load;
     private final BooleanSupplier makeRoom;
     private boolean hadMemory = true;
@@ -31,6 +32,7 @@ final class Admission {
         this.access = core.access();
         this.journal = core.journal();
         this.memoryUse = core.memoryUse();
+        this.freeHeap = core.freeHeap();
         this.load = core.loadProgress();
         this.makeRoom = makeRoom;
     }
@@ -68,9 +70,13 @@ final class Admission {
         }
         if (writes) {
             requireWritable();
+            requireShortNames(spec, request);
         }
         if (writes || subscribes(spec)) {
             requireRoomForElements(spec, request);
+        }
+        if (!flags.isQueued()) {
+            requireHeapForCopies(spec, request);
         }
         if (client.isInSubscribedMode() && !spec.has(CommandFlag.SUBSCRIBED)) {
             throw new ErrorReply("ERR Can't execute '" + spec.name()
@@ -109,6 +115,33 @@ final class Admission {
             throw new ErrorReply("OOM '" + spec.name() + "' may bring " + most
                     + " bytes at once on a node of this size, got " + request.argumentBytes());
         }
+    }
+
+    /// A large value is copied for the history or for subscribers; elements also where they are encoded.
+    private void requireHeapForCopies(CommandSpec spec, Request request) {
+        long bytes = request.argumentBytes();
+        if (bytes > FreeHeap.LARGE_BYTES) {
+            boolean isCopiedTwice = COLLECTIONS.contains(spec.group()) || spec.has(CommandFlag.PUBSUB);
+            if (!freeHeap.has(isCopiedTwice ? 2 * bytes : bytes)) {
+                throw new ErrorReply("OOM this node has not the heap for a request of " + bytes + " bytes now");
+            }
+        }
+    }
+
+    /// A longer key that came with a snapshot can be read and deleted.
+    ///
+    /// @throws ErrorReply a write names a key that is too long
+    void requireShortNames(CommandSpec spec, Request request) {
+        long most = memoryUse.shares().nameBytes();
+        if (request.argumentBytes() <= most || spec.has(CommandFlag.FREES_MEMORY)) {
+            return;
+        }
+        spec.findKeys(request, at -> {
+            if (request.length(at) > most) {
+                throw new ErrorReply("ERR the name of a key may have " + most + " bytes on a node of this size, got "
+                        + request.length(at));
+            }
+        });
     }
 
     private void requireDisk() {

@@ -35,7 +35,7 @@ final class BlockedClients {
         this.core = core;
         this.dispatcher = dispatcher;
         this.waits = core.watches().waits();
-        this.reply = new RespWriter(1024, core.memoryUse().shares().replyBytes());
+        this.reply = core.newReplies(1024);
     }
 
     private static Parking.ForKeys wait(Client client) {
@@ -126,6 +126,7 @@ final class BlockedClients {
         client.stopped();
         core.stats().netOutputBytes += reply.length();
         core.replyGate().pass(client, reply, true, core.stream().offset(), dispatcher.burstNanos());
+        reply.clear(); // a large one would stay on the heap
         if (client.isClosing()) {
             core.replyGate().closeAfterReplies(client);
         } else if (client.isParked()) {

@@ -37,7 +37,7 @@ final class Dispatcher {
     private final Monitors monitors;
     private final Clock clock;
     private final Client nobody;
-    private final int mostReplyBytes;
+    private final EngineCore core;
 
     /// A command that a script runs.
     private final Invocation scripted;
@@ -70,7 +70,7 @@ final class Dispatcher {
         /// A command that EXEC runs.
         final Invocation nested = newInvocation();
 
-        final MutedReplies muted = new MutedReplies(mostReplyBytes);
+        final MutedReplies muted = new MutedReplies(core);
 
         /// It has read or written keys.
         boolean touchedData;
@@ -98,7 +98,7 @@ final class Dispatcher {
         this.monitors = monitors;
         this.clock = core.clock();
         this.nobody = nobody;
-        this.mostReplyBytes = core.memoryUse().shares().replyBytes();
+        this.core = core;
         this.burst = new Burst();
         this.scripted = newInvocation();
         scripted.servesScripts();

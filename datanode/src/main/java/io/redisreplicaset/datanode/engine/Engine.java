@@ -94,6 +94,12 @@ public final class Engine {
         BooleanSupplier sweepsAsReplica = () -> parts.replication().isReplica()
                 && !core.journal().isReplaying()
                 && !pause.isPaused(core.clock().unixMillis());
+        // A replica holds what its master holds, and a load has a bound of its own.
+        core.keyspace()
+                .memory()
+                .ceilingIsLiftedWhile(() -> parts.replication().isReplica()
+                        || core.journal().isReplaying()
+                        || core.loadProgress().isUnderWay());
         Expiry expiry = new Expiry(core, leavesData, sweepsAsReplica);
         this.sweeps = new ExpirySweeps(core, expiry);
         this.eviction = new Eviction(core, leavesData, parts, pause);
@@ -118,7 +124,7 @@ public final class Engine {
     }
 
     private RespWriter newReplies() {
-        return new RespWriter(16 * 1024, core.memoryUse().shares().replyBytes());
+        return core.newReplies(16 * 1024);
     }
 
     /// @param serving reads connections and writes to them, in the middle of a turn: for scripts that take long

@@ -19,6 +19,7 @@ import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.value.PackingLimits;
 import java.util.HexFormat;
@@ -49,6 +50,7 @@ public final class EngineCore {
     private final AccessControl access;
     private final LatencyMonitor latency = new LatencyMonitor();
     private final MemoryUse memoryUse;
+    private final FreeHeap freeHeap = new FreeHeap(Runtime.getRuntime());
     private final OutputRoom outputRoom;
     private final Functions functions;
     private final LoadProgress loadProgress = new LoadProgress();
@@ -99,6 +101,15 @@ public final class EngineCore {
 
     public Settings settings() {
         return settings;
+    }
+
+    FreeHeap freeHeap() {
+        return freeHeap;
+    }
+
+    /// For the replies to clients.
+    RespWriter newReplies(int initialBytes) {
+        return new RespWriter(initialBytes, memoryUse.shares().replyBytes(), freeHeap::has);
     }
 
     OutputRoom outputRoom() {
@@ -188,7 +199,7 @@ public final class EngineCore {
 
     /// Bytes of heap that the request which is being run may still take for its changes.
     long roomForChanges() {
-        return memoryUse.shares().changesBytes() - propagation.gatheredBytes();
+        return memoryUse.shares().changesBytes(clients.requestRoom().takenBytes()) - propagation.gatheredBytes();
     }
 
     public Propagation propagation() {

@@ -92,13 +92,17 @@ final class Eviction {
         long deadline = began + patienceNanos(settings.whole(Directives.EVICTION_TENACITY));
         boolean found = true;
         do {
-            for (int i = 0; i < KEYS_AT_ONCE && found && use.isSpent(); i++) {
+            for (int i = 0; i < KEYS_AT_ONCE && found && goesOn(); i++) {
                 found = freeSomething(samples);
             }
-        } while (found && use.isSpent() && clock.nanos() - deadline < 0);
-        propagation.commit(true);
+        } while (found && goesOn() && clock.nanos() - deadline < 0);
         latency.took(LatencyMonitor.EVICTION, clock.nanos() - began, clock.unixMillis());
         return found;
+    }
+
+    /// While the disk is behind, writes wait as well.
+    private boolean goesOn() {
+        return use.isSpent() && !deletions.waitForDisk();
     }
 
     /// From half a millisecond by default to no bound at all, growing as in Redis.
@@ -117,6 +121,7 @@ final class Eviction {
         EvictionPool.@Nullable Victim victim = pool.next(policy, samples);
         if (victim != null) {
             deletions.evicted(victim.database(), victim.key());
+            propagation.commit(true);
             stats.evictedKeys++;
         }
         keyspace.endCommand();

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.CommandFlag;
+import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.KeyLookup;
 import io.redisreplicaset.datanode.command.KeyspaceEvents;
@@ -35,6 +36,9 @@ final class Expiry implements KeyLookup, InfoSource {
     /// The same for a command that looks the hash up: its client waits for an answer.
     private static final int FIELDS_A_LOOKUP = 20;
 
+    /// A request that has gathered so much leaves to the sweep what it only comes by.
+    private static final long TIDYING_BYTES = 2 << 20;
+
     /// Go on with a database while more than this many of a round had expired.
     private static final int EXPIRED_TO_GO_ON = 2;
 
@@ -54,6 +58,7 @@ final class Expiry implements KeyLookup, InfoSource {
     private final OwnDeletions deletions;
     private final Propagation propagation;
     private final Journal journal;
+    private final MemoryUse use;
     private final NodeStats stats;
     private final KeyspaceEvents events;
     private final BooleanSupplier leavesData;
@@ -77,6 +82,7 @@ final class Expiry implements KeyLookup, InfoSource {
         this.deletions = new OwnDeletions(core);
         this.propagation = core.propagation();
         this.journal = core.journal();
+        this.use = core.memoryUse();
         this.stats = core.stats();
         this.events = core.events();
         this.leavesData = leavesData;
@@ -95,7 +101,8 @@ final class Expiry implements KeyLookup, InfoSource {
         StoredKey found = living(in, in.database().find(key, offset, length), Lookup.READ);
         if (found == null) {
             stats.keyspaceMisses++;
-            if (events.isWanted(KeyspaceEvents.KEY_MISS)) {
+            if (events.isWanted(KeyspaceEvents.KEY_MISS)
+                    && length <= use.shares().nameBytes()) {
                 byte[] copy = Arrays.copyOfRange(key, offset, offset + length);
                 events.happened(
                         KeyspaceEvents.KEY_MISS, "keymiss", copy, in.database().index());
@@ -133,6 +140,7 @@ final class Expiry implements KeyLookup, InfoSource {
         }
         if (found.hasExpiry() && found.isExpired(in.nowMillis())) {
             if (deletesFor(in, lookup)) {
+                requireRoom(in, lookup);
                 delete(in.database(), found);
             }
             return null;
@@ -151,7 +159,7 @@ final class Expiry implements KeyLookup, InfoSource {
                     || propagation.isOpen()
                     || journal.takesChanges();
         }
-        return !leavesData.getAsBoolean() && in.node().heapRoomBytes() > 0;
+        return !leavesData.getAsBoolean() && mayTidy(in);
     }
 
     /// A hash whose fields are all over is none.
@@ -161,11 +169,32 @@ final class Expiry implements KeyLookup, InfoSource {
             return true;
         }
         boolean isLiving = hash.seen() > 0;
-        if (deletesFor(in, lookup)) {
-            int mostFields = lookup == Lookup.SOURCE_OF_WRITE ? Integer.MAX_VALUE : FIELDS_A_LOOKUP;
-            stats.expiredFields += deletions.expiredFields(in.database(), key, hash, mostFields);
+        if (!deletesFor(in, lookup)) {
+            return isLiving;
+        }
+        if (lookup == Lookup.SOURCE_OF_WRITE) {
+            do {
+                requireRoom(in, lookup);
+                stats.expiredFields += deletions.expiredFields(in.database(), key, hash, FIELDS_AT_ONCE);
+            } while (isLiving && hash.firstTime() < in.nowMillis());
+        } else if (!isLiving || mayTidy(in)) {
+            stats.expiredFields += deletions.expiredFields(in.database(), key, hash, FIELDS_A_LOOKUP);
         }
         return isLiving;
+    }
+
+    /// Whether a request may delete more of what it need not delete. Most of its room is for its own changes.
+    private boolean mayTidy(Invocation in) {
+        return propagation.gatheredBytes() < TIDYING_BYTES && in.node().heapRoomBytes() > 0;
+    }
+
+    /// The keys that a write names are no longer than its request. Those that SORT comes by have no such bound, but
+    /// it has changed nothing yet, and what has been deleted is not met again.
+    private static void requireRoom(Invocation in, Lookup lookup) {
+        if (lookup == Lookup.SOURCE_OF_WRITE && in.node().heapRoomBytes() < 0) {
+            throw new ErrorReply("OOM '" + in.spec().name()
+                    + "' meets more expired keys or fields than this node can tell its replicas at once: try again");
+        }
     }
 
     private static HashValue hash(Database database, StoredKey key, long nowMillis) {
@@ -189,7 +218,6 @@ final class Expiry implements KeyLookup, InfoSource {
         keysExpired = 0;
         long deadline = clock.nanos() + SWEEP_NANOS * settings.whole(Directives.EXPIRY_EFFORT);
         boolean isCut = sweepUntil(deadline, clock, isLocal);
-        propagation.commit(true);
         stats.swept(keysLookedAt, keysExpired);
         stats.expirySweepsCut += isCut ? 1 : 0;
         return isCut;
@@ -213,7 +241,7 @@ final class Expiry implements KeyLookup, InfoSource {
         if (isLocal && database.locallyExpiringSize() == 0) {
             return 0;
         }
-        Predicate<StoredKey> isOurs = key -> !isLocal || key.expiresLocally();
+        Predicate<StoredKey> isOurs = key -> (!isLocal || key.expiresLocally()) && !deletions.waitForDisk();
         return sweepRound(
                         database.expiring(),
                         sweepPlaces,
@@ -230,6 +258,7 @@ final class Expiry implements KeyLookup, InfoSource {
         boolean isOver = key.isExpired(nowMillis);
         if (isOver) {
             delete(database, key);
+            propagation.commit(true);
         }
         return isOver;
     }
@@ -239,6 +268,7 @@ final class Expiry implements KeyLookup, InfoSource {
         boolean isOver = hash.firstTime() < nowMillis;
         if (isOver) {
             stats.expiredFields += deletions.expiredFields(database, key, hash, FIELDS_AT_ONCE);
+            propagation.commit(true);
         }
         return isOver;
     }

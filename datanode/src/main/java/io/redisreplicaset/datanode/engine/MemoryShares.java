@@ -26,6 +26,9 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
 
     private static final long LEAST_ELEMENTS_BYTES = 1 << 20;
 
+    private static final long LEAST_NAME_BYTES = 64 << 10;
+    private static final int NAME_PART = 32;
+
     /// However large the heap was chosen, the data gets something.
     private static final int LEAST_PART = 8;
 
@@ -50,6 +53,12 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
         return Math.max(LEAST_ELEMENTS_BYTES, valueBytes() / 2);
     }
 
+    /// The longest name of a new key. Where it expires or is evicted, it is copied for the history, for subscribers and
+    /// for clients that track it; and one step of SCAN brings a few dozen.
+    long nameBytes() {
+        return Math.max(LEAST_NAME_BYTES, valueBytes() / NAME_PART);
+    }
+
     /// The largest reply: it is made on the heap and sent from the buffers.
     public int replyBytes() {
         long most = bufferBytes == 0 ? Integer.MAX_VALUE : Math.min(heapBytes, bufferBytes) / 3;
@@ -62,6 +71,12 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
         return bufferBytes == 0 ? Long.MAX_VALUE : Math.max(LEAST_CHANGES_BYTES, Math.min(heapBytes, bufferBytes) / 2);
     }
 
+    /// The same while requests that wait take so much of the heap: the two can't both have half of it.
+    long changesBytes(long waitingBytes) {
+        long crowding = Math.max(0, waitingBytes - heapBytes / 4) / 2 * 3;
+        return Math.max(LEAST_CHANGES_BYTES, changesBytes() - crowding);
+    }
+
     /// What data may take with all that comes with them.
     long rest() {
         return Math.max(systemBytes - heapBytes - bufferBytes - JVM_BYTES, systemBytes / LEAST_PART);
@@ -70,6 +85,19 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// `maxmemory`, where the configuration names none.
     public long dataBytes() {
         return rest() / 4 * 3;
+    }
+
+    /// What the data may take with their holes and a snapshot.
+    ///
+    /// @param maxDataBytes `maxmemory` in force
+    long takenBytes(long maxDataBytes) {
+        return Math.max(rest(), maxDataBytes / 4 * 5);
+    }
+
+    /// Where even a request ends that has begun below `maxmemory`. One that adds no more than it brings never gets
+    /// here. What is above [#takenBytes] is borrowed from the heap and the buffers, which are seldom full.
+    long ceilingBytes(long maxDataBytes) {
+        return bufferBytes == 0 ? Long.MAX_VALUE : takenBytes(maxDataBytes) + changesBytes();
     }
 
     /// What a snapshot may hold of the memory that changes while it runs.

@@ -40,6 +40,7 @@ public final class MemoryUse {
         long configured = settings.whole(Directives.MAX_MEMORY);
         maxBytes = Math.min(mostOf(memory.capacity()), configured == 0 ? present.dataBytes() : configured);
         mostCompactedBytes = Math.max(maxBytes, present.rest() / 5 * 4);
+        memory.ceiling(present.ceilingBytes(maxBytes));
     }
 
     /// How the process divides its memory at present.
@@ -104,7 +105,7 @@ public final class MemoryUse {
     /// Whether holes between the data have grown so large that they endanger the process. To evict keys would only
     /// make more of them: they have to be closed first.
     boolean isFullOfHoles() {
-        return memory.takenBytes() > Math.max(shares.rest(), maxBytes / 4 * 5);
+        return memory.takenBytes() > shares.takenBytes(maxBytes);
     }
 
     /// What the running snapshot, or else one that begins now, may hold of the memory that changes while it runs.

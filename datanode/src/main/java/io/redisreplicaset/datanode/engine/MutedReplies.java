@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 final class MutedReplies {
     private final RespWriter muted;
 
-    /// @param mostBytes of one reply: it takes the same heap, whether it is sent or not
-    MutedReplies(int mostBytes) {
-        this.muted = new RespWriter(512, mostBytes);
+    /// A reply takes the same heap, whether it is sent or not.
+    MutedReplies(EngineCore core) {
+        this.muted = core.newReplies(512);
     }
 
     /// Whether what is written there goes nowhere.
@@ -45,6 +45,7 @@ final class MutedReplies {
             case SKIP_NEXT -> client.replyMode(Client.ReplyMode.SKIPPING);
             case SKIPPING -> client.replyMode(Client.ReplyMode.ON);
         }
+        muted.clear(); // a large one would stay on the heap
     }
 
     /// That can be the reply of a whole transaction, and may have no room behind those that wait to be sent.

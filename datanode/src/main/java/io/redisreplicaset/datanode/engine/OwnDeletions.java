@@ -19,16 +19,28 @@ final class OwnDeletions {
     private static final byte[] UNLINK = Ascii.bytes("UNLINK");
     private static final byte[] HDEL = Ascii.bytes("HDEL");
 
+    /// The names of fields that go at once are on the heap: one more field goes only while they have fewer bytes.
+    private static final int FIELD_NAMES_BYTES = 64 * 1024;
+
     private final Settings settings;
+    private final Journal journal;
+    private final MemoryUse use;
     private final Propagation propagation;
     private final WatchTable watches;
     private final KeyspaceEvents events;
 
     OwnDeletions(EngineCore core) {
         this.settings = core.settings();
+        this.journal = core.journal();
+        this.use = core.memoryUse();
         this.propagation = core.propagation();
         this.watches = core.watches();
         this.events = core.events();
+    }
+
+    /// Whether deletions that can wait have to: those before them are on the heap until the disk has them.
+    boolean waitForDisk() {
+        return journal.bytes() > use.shares().valueBytes() / 2;
     }
 
     void expired(Database database, StoredKey key) {
@@ -42,7 +54,7 @@ final class OwnDeletions {
     /// Deletes fields whose time is over, and the hash with the last of its fields.
     ///
     /// @param hash sees the time, and at least one such field
-    /// @param most how many fields go at once, if others stay
+    /// @param most how many fields go at once, if others stay; fewer where their names are long
     /// @return how many fields are gone
     long expiredFields(Database database, StoredKey key, HashValue hash, int most) {
         byte[] name = key.bytes();
@@ -53,7 +65,12 @@ final class OwnDeletions {
             return all;
         }
         List<byte[]> words = new ArrayList<>(List.of(HDEL, name));
-        hash.removeOver(most, words::add);
+        long[] namesBytes = {0};
+        hash.removeOver(most, field -> {
+            words.add(field);
+            namesBytes[0] += field.length;
+            return namesBytes[0] < FIELD_NAMES_BYTES;
+        });
         watches.changedByNode(database, name);
         events.happened(KeyspaceEvents.HASH, "hexpired", name, database.index());
         propagation.gather(database.index(), words.toArray(byte[][]::new));

@@ -129,6 +129,9 @@ final class ScriptRun implements ScriptHost {
             dispatcher.requireMayChange();
             core.requireRoomForChanges();
         }
+        if (writes && !caller.isUpstream()) {
+            admission.requireShortNames(spec, request);
+        }
         // In the middle of its changes a script is not stopped for what has become of the node since.
         if (hasWritten || caller.isUpstream()) {
             return;

@@ -58,6 +58,7 @@
 /// | `OwnDeletions` | deletes what no client has deleted, and tells everybody |
 /// | `ExpirySweeps` | when expired keys are looked for that nobody asks for |
 /// | [Eviction], [MemoryUse], [MemoryShares] | `maxmemory`: which keys go, what is used, and how much may be |
+/// | `FreeHeap` | whether the heap has room for something large at this moment |
 /// | [ClientEviction] | `maxmemory-clients`: which clients go |
 /// | [MemoryUpkeep] | gives memory back that the data left |
 /// | [ConfigChanges] | what settings ask for, at the start and by CONFIG SET; CONFIG REWRITE |

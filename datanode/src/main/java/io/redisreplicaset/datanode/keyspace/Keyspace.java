@@ -112,6 +112,13 @@ public final class Keyspace {
     ///
     /// @param pieces how many keys and values there are
     public boolean prepare(long bytes, int pieces) {
+        while (!parts.memory().affords(bytes)) {
+            if (!hasRemains()) {
+                return false;
+            }
+            // They would wait for the end of the script or transaction that has deleted them.
+            remains.free(BUCKETS_A_SLICE);
+        }
         return parts.provision().prepare(bytes, pieces, databases);
     }
 

@@ -5,6 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteOrder;
+import java.util.function.BooleanSupplier;
 
 /// The data, for the thread that owns them. No method may be called by another one.
 ///
@@ -42,6 +43,8 @@ public class Memory implements DataReader, AutoCloseable {
     private final Spans spans;
     private final Images images;
     private final Allocator allocator;
+    private long ceilingBytes = Long.MAX_VALUE;
+    private BooleanSupplier isCeilingLifted = () -> false;
     private long usedAtLastLook;
     private boolean keepsImages;
     private boolean ranOutOfBudget;
@@ -245,6 +248,22 @@ public class Memory implements DataReader, AutoCloseable {
         return spans.prepare(wanted);
     }
 
+    /// Puts a bound on [#takenBytes] for those who ask whether the memory [#affords] more.
+    public final void ceiling(long bytes) {
+        ceilingBytes = bytes;
+    }
+
+    /// While this holds, there is no [#ceiling].
+    public final void ceilingIsLiftedWhile(BooleanSupplier condition) {
+        isCeilingLifted = condition;
+    }
+
+    /// Whether so many more bytes stay below the [#ceiling]. A container's limit is no reason for the system to refuse
+    /// addresses: it kills the process that writes there.
+    public final boolean affords(long bytes) {
+        return takenBytes() + bytes <= ceilingBytes || isCeilingLifted.getAsBoolean();
+    }
+
     /// Makes sure of memory for one element of a value that is being read, whose whole size nobody knows yet.
     /// A value that ran out of memory halfway through a change could not be freed.
     ///
@@ -254,7 +273,7 @@ public class Memory implements DataReader, AutoCloseable {
             return;
         }
         // What is prepared is doubled for the gaps between pieces, and a single piece has none.
-        if (!prepare(BYTES_BETWEEN_LOOKS + pieceBytes / 2)) {
+        if (!affords(pieceBytes) || !prepare(BYTES_BETWEEN_LOOKS + pieceBytes / 2)) {
             throw new MemoryRefusedException("there is no room for an element of " + pieceBytes + " bytes");
         }
         usedAtLastLook = usedBytes();

@@ -5,6 +5,7 @@ import io.redisreplicaset.datanode.text.DecimalText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /// Replies as bytes, in RESP2 or RESP3, into a buffer that grows and is used again.
 public final class RespWriter {
@@ -26,6 +27,10 @@ public final class RespWriter {
     private static final byte[][] ARRAY_HEADERS = headers('*');
 
     private final int maxBytes;
+    private final LongPredicate hasHeap;
+
+    /// Up to here the present reply is small.
+    private long smallEnd = SMALL_BYTES;
 
     /// Where the present reply ends with an exception, if the buffer has to grow for it.
     private int mostBytes;
@@ -43,6 +48,12 @@ public final class RespWriter {
 
     /// @param maxBytes at which a reply is too large: it throws a [RespOverflowException]
     public RespWriter(int initialBytes, int maxBytes) {
+        this(initialBytes, maxBytes, _ -> true);
+    }
+
+    /// @param hasHeap whether there is room for an array of so many bytes now. Where not, a reply is too large, too
+    public RespWriter(int initialBytes, int maxBytes, LongPredicate hasHeap) {
+        this.hasHeap = hasHeap;
         this.buffer = new byte[initialBytes];
         this.maxBytes = maxBytes;
         this.mostBytes = maxBytes;
@@ -63,7 +74,8 @@ public final class RespWriter {
     /// @param bytes with all that was written before: nobody would get more
     public void begin(int bytes) {
         int most = Math.min(maxBytes, bytes);
-        mostBytes = (int) Math.min(MAX_BYTES, Math.max(most, (long) length + SMALL_BYTES));
+        smallEnd = (long) length + SMALL_BYTES;
+        mostBytes = (int) Math.min(MAX_BYTES, Math.max(most, smallEnd));
     }
 
     /// Makes sure that so many bytes more have their place: for what is written when data has been changed already.
@@ -131,7 +143,9 @@ public final class RespWriter {
         truncate(mark);
         int most = mostBytes;
         mostBytes = MAX_BYTES;
+        smallEnd = MAX_BYTES;
         error(error);
+        smallEnd = (long) length + SMALL_BYTES;
         mostBytes = most;
     }
 
@@ -387,6 +401,12 @@ public final class RespWriter {
         long wanted = needed <= maxBytes
                 ? Math.min(maxBytes, Math.max(needed, buffer.length * 2L))
                 : Math.min(MAX_BYTES, needed + SPARE_BYTES);
+        if (!hasHeap.test(wanted)) {
+            wanted = Math.min(wanted, needed + SPARE_BYTES);
+            if (needed > smallEnd && !hasHeap.test(wanted)) {
+                throw new RespOverflowException(needed, buffer.length);
+            }
+        }
         buffer = Arrays.copyOf(buffer, (int) wanted);
     }
 

@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.structure.PackedReader;
 import io.redisreplicaset.datanode.structure.Tree;
 import io.redisreplicaset.datanode.structure.TreeCursor;
 import io.redisreplicaset.datanode.structure.TreeWalk;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The fields of a hash of which some expire. No other hash pays for times.
 ///
@@ -254,13 +254,14 @@ final class ExpiringFields {
     /// Removes fields whose times are before this one, the earliest first.
     ///
     /// @param most how many at once
-    void removeBefore(long millis, int most, Consumer<byte[]> removed) {
+    void removeBefore(long millis, int most, Predicate<byte[]> removed) {
+        boolean goesOn = true;
         if (isPacked()) {
             Packed row = row();
-            int count = (int) Math.min(most, before(millis));
-            int at = row.first();
-            for (int i = 0; i < count; i++) {
-                removed.accept(row.bytes(at));
+            long over = Math.min(most, before(millis));
+            int count = 0;
+            for (int at = row.first(); count < over && goesOn; count++) {
+                goesOn = removed.test(row.bytes(at));
                 at = row.next(row.next(row.next(at)));
             }
             if (count > 0) {
@@ -270,12 +271,12 @@ final class ExpiringFields {
         } else {
             ElementTable table = table();
             OptionalTree tree = tree();
-            for (int i = 0; i < most; i++) {
+            for (int i = 0; i < most && goesOn; i++) {
                 int record = tree.first();
                 if (record == 0 || timeOf(record) >= millis) {
                     break;
                 }
-                removed.accept(ElementRecord.element(memory, memory.at(record)));
+                goesOn = removed.test(ElementRecord.element(memory, memory.at(record)));
                 tree.removeFirst();
                 table.takeOut(record);
                 memory.free(record);

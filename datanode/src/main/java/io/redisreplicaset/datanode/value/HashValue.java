@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.Packed;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +131,8 @@ public final class HashValue extends Compound {
     /// Removes fields whose time is over, the earliest first.
     ///
     /// @param most how many at once
-    /// @param removed hears of each
-    public void removeOver(int most, Consumer<byte[]> removed) {
+    /// @param removed hears of each, and tells whether to go on
+    public void removeOver(int most, Predicate<byte[]> removed) {
         if (hasTimes()) {
             new ExpiringFields(this).removeBefore(nowMillis, most, removed);
         }

@@ -209,4 +209,16 @@ final class RespWriterTest {
         assertThatThrownBy(() -> bounded.reserve(11)).isInstanceOf(RespOverflowException.class);
         assertThat(bounded.length()).isEqualTo(90);
     }
+
+    @Test
+    void where_the_heap_is_short_a_large_reply_is_refused_and_a_small_one_has_its_place() {
+        RespWriter replies = new RespWriter(1000, 1 << 30, _ -> false);
+        replies.raw(new byte[1000]);
+
+        replies.begin(Integer.MAX_VALUE);
+        assertThatThrownBy(() -> replies.raw(new byte[200])).isInstanceOf(RespOverflowException.class);
+        replies.ok();
+
+        assertThat(replies.length()).isEqualTo(1005);
+    }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.command.keys;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.ScanOptions;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.GlobPattern;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,44 +26,48 @@ final class KeyWalks {
     static void scan(Invocation in) {
         ScanOptions options = ScanOptions.parse(in, 1, true);
         long cursor = options.cursor();
-        Met met = new Met(in.nowMillis(), options);
+        in.reply().array(2);
+        int mark = in.reply().length();
+        Met met = new Met(in, options);
         long stepsLeft = options.count() * ScanOptions.STEPS_FOR_EACH;
         do {
             cursor = in.database().scan(cursor, met::add);
         } while (cursor != 0 && --stepsLeft > 0 && met.count < options.count() && met.bytes < MAX_GATHERED_BYTES);
-        // On a master they are deleted now; a replica's link to its master still sees them.
-        met.expired.stream().filter(key -> in.peekKey(key) != null).forEach(met.wanted::add);
-        in.reply().array(2);
-        in.reply().bulk(Long.toUnsignedString(cursor));
-        in.reply().array(met.wanted.size());
-        met.wanted.forEach(in.reply()::bulk);
+        in.reply().arrayBehind(mark, met.replied);
+        in.reply().bulkBehind(mark, Ascii.bytes(Long.toUnsignedString(cursor)));
+        // On a master they are deleted now.
+        met.expired.forEach(in::peekKey);
     }
 
-    /// What one SCAN has come by.
+    /// What one SCAN has come by. The keys that it wants go into its reply at once, which has a bound.
     private static final class Met {
-        final long nowMillis;
+        final Invocation in;
         final ScanOptions options;
-        final List<byte[]> wanted = new ArrayList<>();
         final List<byte[]> expired = new ArrayList<>();
+        int replied;
         long count;
         long bytes;
 
-        Met(long nowMillis, ScanOptions options) {
-            this.nowMillis = nowMillis;
+        Met(Invocation in, ScanOptions options) {
+            this.in = in;
             this.options = options;
         }
 
         void add(StoredKey key) {
             count++;
-            if (key.isExpired(nowMillis)) {
-                expired.add(key.bytes());
-                this.bytes += KEY_BYTES + key.length();
+            // A replica's link to its master still sees them.
+            if (key.isExpired(in.nowMillis()) && !in.client().isUpstream()) {
+                bytes += KEY_BYTES + key.length();
+                if (bytes < MAX_GATHERED_BYTES) {
+                    expired.add(key.bytes());
+                }
             } else if (options.type() == null
                     || Objects.equals(options.type(), key.encoding().type())) {
-                byte[] bytes = key.bytes();
-                if (options.matches(bytes)) {
-                    wanted.add(bytes);
-                    this.bytes += KEY_BYTES + bytes.length;
+                byte[] name = key.bytes();
+                if (options.matches(name)) {
+                    in.reply().bulk(name);
+                    replied++;
+                    bytes += KEY_BYTES + name.length;
                 }
             }
         }

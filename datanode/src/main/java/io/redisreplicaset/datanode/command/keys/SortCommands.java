@@ -122,19 +122,19 @@ final class SortCommands {
                     .subList((int) from, (int) end);
         }
         return switch (value) {
-            case ListValue list -> inOrder(list, options.descends(), from, end);
-            case SortedSetValue set -> inOrder(set, options.descends(), from, end);
+            case ListValue list -> inOrder(in, list, options.descends(), from, end);
+            case SortedSetValue set -> inOrder(in, set, options.descends(), from, end);
             // What is stored, or may be by a script, must be the same on every replica, and a set has no order.
             default ->
                 (options.targetAt() == 0 && !in.isOfScript()
-                                ? all(value).elements
+                                ? all(in, value).elements
                                 : sorted(in, options, value, true, null))
                         .subList((int) from, (int) end);
         };
     }
 
-    private static List<byte[]> inOrder(ListValue list, boolean descends, long from, long end) {
-        Gathered gathered = new Gathered();
+    private static List<byte[]> inOrder(Invocation in, ListValue list, boolean descends, long from, long end) {
+        Gathered gathered = new Gathered(in);
         long size = list.size();
         list.forEach(descends ? size - end : from, descends ? size - from : end, (_, element) -> {
             gathered.add(element);
@@ -146,8 +146,8 @@ final class SortCommands {
         return gathered.elements;
     }
 
-    private static List<byte[]> inOrder(SortedSetValue set, boolean descends, long from, long end) {
-        Gathered gathered = new Gathered();
+    private static List<byte[]> inOrder(Invocation in, SortedSetValue set, boolean descends, long from, long end) {
+        Gathered gathered = new Gathered(in);
         if (descends) {
             set.forEachBackwards(set.size() - from, set.size() - end, (member, _) -> gathered.add(member));
         } else {
@@ -156,8 +156,8 @@ final class SortCommands {
         return gathered.elements;
     }
 
-    private static Gathered all(Compound value) {
-        Gathered gathered = new Gathered();
+    private static Gathered all(Invocation in, Compound value) {
+        Gathered gathered = new Gathered(in);
         ElementWalk walk = value.elements();
         while (walk.next()) {
             gathered.add(walk.element());
@@ -168,7 +168,15 @@ final class SortCommands {
     /// Elements on the heap, no more than it can bear.
     private static final class Gathered {
         final List<byte[]> elements = new ArrayList<>();
+        private final long mostBytes;
         private long bytes;
+
+        /// A client gets less while others take much of the heap. A replica has to do what its master has done.
+        Gathered(Invocation in) {
+            mostBytes = in.client().isUpstream()
+                    ? MOST_BYTES
+                    : Math.min(MOST_BYTES, in.node().heapRoomBytes() / 2);
+        }
 
         void add(byte[] element) {
             elements.add(element);
@@ -177,7 +185,7 @@ final class SortCommands {
 
         void count(int length) {
             bytes += ELEMENT_BYTES + length;
-            if (bytes > MOST_BYTES) {
+            if (bytes > mostBytes) {
                 throw new ErrorReply("ERR the value is too large to be sorted");
             }
         }
@@ -185,7 +193,7 @@ final class SortCommands {
 
     private static List<byte[]> sorted(
             Invocation in, SortOptions options, Compound value, boolean isAlphabetic, @Nullable SortPattern weight) {
-        Gathered gathered = all(value);
+        Gathered gathered = all(in, value);
         List<Sorted> all = new ArrayList<>(gathered.elements.size());
         boolean areNumbers = true;
         for (byte[] element : gathered.elements) {
@@ -245,8 +253,12 @@ final class SortCommands {
         ListValue result = ListValue.create(in.node().keyspace().values());
         try {
             byte[] nothing = {};
-            forEachShown(in, options, elements, shown -> result.addLast(Objects.requireNonNullElse(shown, nothing)));
-        } catch (MemoryRefusedException refused) {
+            forEachShown(in, options, elements, shown -> {
+                byte[] element = Objects.requireNonNullElse(shown, nothing);
+                result.requireRoom(element.length);
+                result.addLast(element);
+            });
+        } catch (MemoryRefusedException | ErrorReply refused) {
             result.discard();
             throw refused;
         }

@@ -145,6 +145,7 @@ final class SetAlgebra {
         SetValue result = SetValue.create(in.node().keyspace().values());
         try {
             operation.run(in, sets, member -> {
+                result.requireRoom(member.length);
                 boolean _ = result.add(member);
                 return true;
             });

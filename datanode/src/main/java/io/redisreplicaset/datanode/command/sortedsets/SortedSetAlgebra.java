@@ -257,6 +257,7 @@ final class SortedSetAlgebra {
     private static void unite(Options options, SortedSetValue result) {
         for (Source source : options.sources) {
             source.forEach((member, score) -> {
+                result.requireRoom(member.length);
                 double before = result.score(member);
                 result.put(member, Double.isNaN(before) ? score : options.aggregate.applyAsDouble(before, score));
             });

@@ -230,6 +230,26 @@ final class AppendOnlyFileTest {
         assertThat(AofNode.alone(folder).ask("STRLEN a")).isEqualTo(":500000");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"DEBUG SET-ACTIVE-EXPIRE 1", "CONFIG SET maxmemory 1"})
+    void keys_expire_and_are_evicted_no_faster_than_the_disk_takes_their_names(String cause) {
+        AofNode aof = AofNode.alone(folder, "maxmemory-policy allkeys-lru");
+        aof.node.core.memoryUse().shares(new MemoryShares(1L << 30, 1 << 20, 1 << 20));
+        aof.ask("DEBUG SET-ACTIVE-EXPIRE 0");
+        for (int i = 0; i < 20; i++) {
+            aof.ask("SET " + i + "x".repeat(50_000) + " 1 PX 1");
+        }
+
+        aof.client.send(cause);
+        aof.node.pass(100);
+
+        assertThat(aof.node.core.journal().bytes()).isBetween(1L, 200_000L);
+        for (int i = 0; i < 10; i++) {
+            aof.pass(100);
+        }
+        assertThat(aof.node.stored(0)).isZero();
+    }
+
     @Test
     void without_a_history_too_a_script_changes_no_more_than_the_next_start_has_the_heap_for() {
         AofNode aof = AofNode.alone(folder);

@@ -1,0 +1,81 @@
+package io.redisreplicaset.datanode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Names of keys and fields are copied to the heap where the node deletes them, and must not pile up there.
+final class LongNamesTest {
+    private static final String LONGEST = "x".repeat(64 * 1024);
+
+    private final EngineUnderTest node = new EngineUnderTest();
+    private final ClientUnderTest client = node.client();
+
+    @BeforeEach
+    void smallHeap() {
+        node.core.memoryUse().shares(new MemoryShares(1L << 30, 4 << 20, 4 << 20));
+    }
+
+    private void givenExpiredFields(int count, String name) {
+        node.engine.control().activeExpiry(false);
+        client.send("HSET h1 stays 1");
+        for (int i = 0; i < count; i++) {
+            client.send("HSETEX h1 PX 1 FIELDS 1 " + i + name + " 1");
+        }
+        node.clock.advanceMillis(2);
+    }
+
+    @Test
+    void no_command_and_no_script_makes_a_key_whose_name_is_too_long() {
+        String refusal = "the name of a key may have 65536 bytes on a node of this size, got 65537";
+
+        assertThat(client.send("SET " + LONGEST + " 1")).isEqualTo("+OK");
+        assertThat(client.send("MSET a 1 y" + LONGEST + " 1")).isEqualTo("-ERR " + refusal);
+        assertThat(client.send("RENAME " + LONGEST + " y" + LONGEST)).isEqualTo("-ERR " + refusal);
+        client.send("EVAL", "redis.call('SET', 'y' .. ARGV[1], 1)", "0", LONGEST);
+        node.turn();
+        assertThat(client.received()).contains(refusal);
+        assertThat(node.stored(0)).isEqualTo(1);
+    }
+
+    @Test
+    void a_longer_key_from_elsewhere_is_read_and_deleted() {
+        node.fromUpstream("SET", "y" + LONGEST, "1");
+
+        assertThat(client.send("GET y" + LONGEST)).isEqualTo("\"1\"");
+        assertThat(client.send("DEL y" + LONGEST)).isEqualTo(":1");
+    }
+
+    @Test
+    void expired_fields_with_long_names_go_one_by_one() {
+        givenExpiredFields(5, LONGEST);
+        List<String> _ = node.history();
+
+        assertThat(client.send("HLEN h1")).isEqualTo(":1");
+        assertThat(node.history().size()).isEqualTo(1);
+        node.engine.control().activeExpiry(true);
+        for (int i = 0; i < 5; i++) {
+            node.pass(100);
+        }
+
+        assertThat(node.history().stream().map(line -> line.split(" ", -1).length))
+                .containsExactly(3, 3, 3, 3);
+    }
+
+    @Test
+    void a_sort_that_meets_too_many_expired_fields_is_refused_and_gets_further_each_time() {
+        client.send("RPUSH l 1");
+        givenExpiredFields(40, LONGEST);
+
+        List<String> replies = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            replies.add(client.send("SORT l GET h*->stays STORE sorted").split(" ", -1)[0]);
+        }
+
+        assertThat(replies).containsExactly("-OOM", "-OOM", ":1");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
+    }
+}
