@@ -35,7 +35,7 @@ final class ArchitectureTest {
             row("structure", "memory"),
             row("value", "memory", "structure", "text"),
             row("keyspace", "memory", "structure", "text", "value"),
-            row("login"),
+            row("login", "acl"),
             row("tls", "config", "failure"),
             row("acl", "resp", "text"),
             row("replication", "login", "resp"),

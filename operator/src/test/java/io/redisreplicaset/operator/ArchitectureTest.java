@@ -57,6 +57,7 @@ final class ArchitectureTest {
                             "source",
                             "tls",
                             "backup",
+                            "node",
                             "coordinator")),
             Map.entry(
                     "local",

@@ -6,14 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Who a connection belongs to. Its rules may be replaced while it is connected, and hold from the next command on.
 public final class User {
-    /// The coordinator of the set, or another node of it. It steers the node, and has no business with the data. No
-    /// rule is about it.
-    public static final User REPLICASET = new User("replicaset", Rules.ofEverybody(KnownCommands.NONE));
-
     /// The history that comes from another node, and the server itself.
     public static final User SUPERUSER = new User("(superuser)", Rules.ofEverybody(KnownCommands.NONE));
 
     private final String name;
+    private final @Nullable SetUser ofTheSet;
     private Rules rules;
     private boolean mayDoAll;
     private long heapBytes;
@@ -21,9 +18,22 @@ public final class User {
 
     User(String name, Rules rules) {
         this.name = name;
+        this.ofTheSet = null;
         this.rules = rules;
         this.mayDoAll = rules.opensAll();
         this.heapBytes = heapBytes(name, rules);
+    }
+
+    /// One whose rights are fixed, and not said by rules.
+    User(String name, SetUser ofTheSet) {
+        this.name = name;
+        this.ofTheSet = ofTheSet;
+        this.rules = Rules.ofEverybody(KnownCommands.NONE);
+    }
+
+    /// Null for any user but those of the set.
+    public @Nullable SetUser ofTheSet() {
+        return ofTheSet;
     }
 
     /// With a character for each byte, as [RuleText] has it.
@@ -64,12 +74,15 @@ public final class User {
     ///
     /// @param command its name, as [KnownCommand#name] has it
     public @Nullable Denial denial(String command, Request request, List<NamedKey> keys) {
+        if (ofTheSet != null) {
+            return ofTheSet.mayRun(command) ? null : new Denial(Denial.Reason.COMMAND, 0);
+        }
         return rules.denial(command, request, keys);
     }
 
     /// Whether a request may run and also read keys that it does not name.
     public boolean readsEveryKey(String command, Request request, List<NamedKey> keys) {
-        return rules.readsEveryKey(command, request, keys);
+        return ofTheSet == null && rules.readsEveryKey(command, request, keys);
     }
 
     /// The line that makes this user: `user alice on …`.

@@ -99,8 +99,8 @@ public final class Users {
     }
 
     static void requireNotOfTheSet(String name) throws RuleException {
-        if (name.equals(User.REPLICASET.name())) {
-            throw new RuleException("The user 'replicaset' belongs to the set, and no rule can be made for it");
+        if (SetUser.named(name).isPresent()) {
+            throw new RuleException("The user '" + name + "' belongs to the set, and no rule can be made for it");
         }
     }
 

@@ -3,6 +3,7 @@
 /// | file | duty |
 /// |---|---|
 /// | [Users], [User] | who can log in; one of them |
+/// | [SetUser] | the operator, another node and a backup, with their fixed rights |
 /// | [Rules] | all that is said of a user: passwords, and what is allowed |
 /// | [Selector] | what may be done with which keys and channels; a user has one or several |
 /// | `CommandGrants` | which commands may be run |

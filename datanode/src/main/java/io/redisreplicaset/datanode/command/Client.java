@@ -365,9 +365,9 @@ public final class Client {
         isStatusWatcher = value;
     }
 
-    /// A coordinator or a peer, whose connection outlives a change of roles.
+    /// A coordinator, a peer or a backup, whose connection outlives a change of roles.
     public boolean isControl() {
-        return user == User.REPLICASET;
+        return user.ofTheSet() != null;
     }
 
     public long lastInteractionMillis() {

@@ -8,7 +8,7 @@ public interface MembershipControl {
     /// Whether the node was started as a member of a set.
     boolean isMember();
 
-    /// Whoever knows it may become [User#REPLICASET]; empty where nobody may.
+    /// Whoever knows it may become a [SetUser]; empty where nobody may.
     Optional<SetPassword> password();
 
     /// Runs one subcommand; it writes its reply.

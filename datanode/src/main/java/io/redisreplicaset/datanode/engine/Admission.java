@@ -51,10 +51,6 @@ final class Admission {
         if (!client.isAuthenticated() && !spec.has(CommandFlag.NO_AUTH) && access.needsLogin()) {
             throw new ErrorReply("NOAUTH Authentication required.");
         }
-        if (client.isControl() && flags.isData()) {
-            // Its connections outlive a change of roles: one that wrote would go on believing in a deposed master.
-            throw new ErrorReply("NOPERM this user has no permissions to run the '" + spec.name() + "' command");
-        }
         access.require(client, spec, request);
         if (!isMeanwhile) {
             hadMemory = makeRoom.getAsBoolean();

@@ -167,8 +167,7 @@ final class ScriptRun implements ScriptHost {
         if (spec == null) {
             throw new ScriptFailure("ERR Invalid command passed to redis.acl_check_cmd()");
         }
-        return core.access().denial(caller.user(), spec, request) == null
-                && (!caller.isControl() || !spec.within(null).isData());
+        return core.access().denial(caller.user(), spec, request) == null;
     }
 
     @Override

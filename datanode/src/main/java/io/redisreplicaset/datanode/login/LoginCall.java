@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.login;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
@@ -15,6 +16,8 @@ public final class LoginCall {
     /// Why a node of the set may fail to prove itself, for people who read logs.
     public static final String POSSIBLE_CAUSES = "it has another password, or its address is translated on the way";
 
+    private static final String USER = SetUser.NODE.user().name();
+
     private final SetPassword password;
     private final String address;
     private final String nonce;
@@ -27,7 +30,7 @@ public final class LoginCall {
 
     /// The first command of the connection.
     public List<String> hello() {
-        return List.of("AUTH", "replicaset", HELLO, nonce);
+        return List.of("AUTH", USER, HELLO, nonce);
     }
 
     /// The second command, which this node is logged in with.
@@ -39,11 +42,11 @@ public final class LoginCall {
         if (words.length != 3 || !words[0].equals(PROOF) || !SetPassword.isNonce(words[1])) {
             return Optional.empty();
         }
-        for (byte[] key : password.keys()) {
+        for (byte[] key : password.keys(SetUser.NODE)) {
             byte[] wanted = utf8(SetPassword.proof(key, "node", address, nonce, words[1]));
             if (MessageDigest.isEqual(wanted, utf8(words[2]))) {
                 String own = SetPassword.proof(key, "caller", address, nonce, words[1]);
-                return Optional.of(List.of("AUTH", "replicaset", PROOF, own));
+                return Optional.of(List.of("AUTH", USER, PROOF, own));
             }
         }
         return Optional.empty();

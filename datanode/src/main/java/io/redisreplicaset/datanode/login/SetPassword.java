@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.login;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -47,8 +48,18 @@ public final class SetPassword {
         }
     }
 
-    List<byte[]> keys() {
-        return keys;
+    /// The operator has the password of the set itself. That of each other user is derived from it, one way: so all are
+    /// rotated in one go, and whoever is given one of those learns no other.
+    List<byte[]> keys(SetUser user) {
+        return user == SetUser.OPERATOR
+                ? keys
+                : keys.stream().map(key -> derive(key, user)).toList();
+    }
+
+    private static byte[] derive(byte[] key, SetUser user) {
+        return HexFormat.of()
+                .formatHex(sign(key, "replicaset-user-1 " + user.user().name()))
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     /// The text that the coordinator has sealed with the password that this node proves; empty for any other bytes.
@@ -67,9 +78,9 @@ public final class SetPassword {
         }
     }
 
-    /// Whether a person has typed the password. Takes as long for a wrong one as for the right one.
-    public boolean is(byte[] given) {
-        return keys.stream().anyMatch(key -> MessageDigest.isEqual(key, given));
+    /// Whether a person has typed the user's password. Takes as long for a wrong one as for the right one.
+    public boolean is(SetUser user, byte[] given) {
+        return keys(user).stream().anyMatch(key -> MessageDigest.isEqual(key, given));
     }
 
     /// A login of this node at another one.
@@ -83,8 +94,8 @@ public final class SetPassword {
     ///
     /// @param address `ip:port` of this node's own end of the connection
     /// @param callerNonce as [#isNonce] wants it
-    public LoginChallenge challenge(String address, String callerNonce) {
-        return new LoginChallenge(keys.getFirst(), address, callerNonce, drawNonce());
+    public LoginChallenge challenge(SetUser user, String address, String callerNonce) {
+        return new LoginChallenge(user, keys(user).getFirst(), address, callerNonce, drawNonce());
     }
 
     private String drawNonce() {

@@ -3,12 +3,12 @@
 ///
 /// ```
 ///   caller                                                       node
-///     │   AUTH replicaset HELLO-1 <callerNonce>                    │
+///     │   AUTH <user> HELLO-1 <callerNonce>                        │
 ///     ├───────────────────────────────────────────────────────────►│
 ///     │   +PROOF-1 <nodeNonce> <proof "node">                      │
 ///     │◄───────────────────────────────────────────────────────────┤
 ///     │   wrong: the caller says nothing more                      │
-///     │   AUTH replicaset PROOF-1 <proof "caller">                 │
+///     │   AUTH <user> PROOF-1 <proof "caller">                     │
 ///     ├───────────────────────────────────────────────────────────►│
 ///     │   +OK, or -WRONGPASS: the next try begins with HELLO-1     │
 ///     │◄───────────────────────────────────────────────────────────┤
@@ -16,6 +16,7 @@
 ///   proof <side> = HMAC-SHA256(password, "replicaset-login-1 <side> <address> <callerNonce> <nodeNonce>")
 /// ```
 ///
+/// - The password is that of the user, so a proof is good for no other user.
 /// - Both nonces are new for each login, so no old proof is good again.
 /// - Each side signs its own word, so nobody can send a proof back to where it came from.
 /// - The address is the node's `ip:port`, as each of the two sees it. A stranger who passes the bytes on to a real node

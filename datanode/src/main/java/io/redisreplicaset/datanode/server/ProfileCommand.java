@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.server;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
@@ -50,7 +51,7 @@ final class ProfileCommand implements MembershipControl {
 
     @Override
     public void run(Invocation in) {
-        if (!in.client().isControl() || !in.is(1, "profile")) {
+        if (in.client().user().ofTheSet() != SetUser.OPERATOR || !in.is(1, "profile")) {
             member.run(in);
             return;
         }

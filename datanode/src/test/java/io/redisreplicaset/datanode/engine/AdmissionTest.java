@@ -121,7 +121,7 @@ final class AdmissionTest {
         assertThat(peer.send("AUTH between-nodes")).startsWith("-WRONGPASS");
         assertThat(peer.send("AUTH replicaset between-nodes")).isEqualTo("+OK");
 
-        assertThat(peer.send("CLIENT INFO")).contains(" user=replicaset ");
+        assertThat(peer.client().user().name()).isEqualTo("replicaset");
         assertThat(peer.send("PING")).isEqualTo("+PONG");
         assertThat(peer.send("SET a 1")).isEqualTo("-NOPERM this user has no permissions to run the 'set' command");
         assertThat(peer.send("GET a")).startsWith("-NOPERM");
@@ -143,7 +143,7 @@ final class AdmissionTest {
 
         assertThat(peer.send("PING")).startsWith("-NOAUTH");
         assertThat(peer.send(proof)).isEqualTo("+OK");
-        assertThat(peer.send("CLIENT INFO")).contains(" user=replicaset ");
+        assertThat(peer.client().user().name()).isEqualTo("replicaset:node");
         assertThat(peer.send(proof)).as("a second time").startsWith("-WRONGPASS");
 
         ClientUnderTest other = member.client();

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.User;
@@ -190,7 +191,7 @@ final class EngineTest {
         ClientUnderTest replica = node.client();
         replica.client().kind(Client.Kind.REPLICA);
         ClientUnderTest coordinator = node.client();
-        coordinator.client().loggedIn(User.REPLICASET);
+        coordinator.client().loggedIn(SetUser.OPERATOR.user());
         client.send("CLIENT PAUSE 1000 WRITE");
         waiting.send("SET a 1");
 

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.login;
 
+import java.util.Map;
+import io.redisreplicaset.datanode.acl.SetUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,7 +23,7 @@ final class LoginTest {
     private final SetPassword another = new SetPassword("of-another-set", new Random(3));
 
     private static LoginChallenge answerTo(LoginCall call, SetPassword password, String address) {
-        return password.challenge(address, call.hello().getLast());
+        return password.challenge(SetUser.NODE, address, call.hello().getLast());
     }
 
     private static byte[] bytes(String text) {
@@ -35,7 +37,7 @@ final class LoginTest {
 
         List<String> proof = call.proof(challenge.reply()).orElseThrow();
 
-        assertThat(proof).startsWith("AUTH", "replicaset", "PROOF-1");
+        assertThat(proof).startsWith("AUTH", "replicaset:node", "PROOF-1");
         assertThat(challenge.isMetBy(bytes(proof.getLast()))).isTrue();
     }
 
@@ -120,7 +122,7 @@ final class LoginTest {
 
         LoginCall call = ours.call(ADDRESS);
         assertThat(call.proof(answerTo(call, sameElsewhere, ADDRESS).reply())).isEmpty();
-        assertThat(ours.is(bytes("of-the-set"))).isFalse();
+        assertThat(ours.is(SetUser.OPERATOR, bytes("of-the-set"))).isFalse();
     }
 
     @Test
@@ -133,6 +135,19 @@ final class LoginTest {
         assertThat(challenge.isMetBy(
                         bytes(call.proof(challenge.reply()).orElseThrow().getLast())))
                 .isTrue();
+    }
+
+    /// The derived ones were computed by Python's hmac module.
+    @Test
+    void each_user_has_a_password_that_opens_no_other() {
+        Map<SetUser, String> passwords = Map.of(
+                SetUser.OPERATOR, "of-the-set",
+                SetUser.NODE, "ec3bb45d69dfcaeca3e77575880dc6c6ef22bef3ad300c2dc262dce252e84af2",
+                SetUser.BACKUP, "b2290516218c7a8f7374f08c90e3eee9e9d8b9cf15bfa6fabf9303041c9dde0e");
+
+        passwords.forEach((owner, password) -> assertThat(SetUser.values())
+                .filteredOn(user -> ours.is(user, bytes(password)))
+                .containsExactly(owner));
     }
 
     @Test

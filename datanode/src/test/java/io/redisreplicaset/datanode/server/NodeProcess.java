@@ -17,6 +17,11 @@ public final class NodeProcess implements Server {
     /// What every node of the tests takes as the password of its set.
     public static final String SET_PASSWORD = "between-nodes";
 
+    /// What follows from it for the users `replicaset:node` and `replicaset:backup`.
+    public static final String NODE_PASSWORD = "32277760e579af9a1ead69f80e91dbd56b2b88e684904343b22cff571ee5759c";
+
+    public static final String BACKUP_PASSWORD = "8862c677b60634f852b1a0172f6230630166aaf5ef539cb9179e43a6b9979542";
+
     /// `-Drrs.io-threads=3` runs any test on nodes that have such threads.
     private static final String IO_THREADS = System.getProperty("rrs.io-threads", "1");
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.server;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +47,7 @@ final class ProfileCommandTest {
         ProfileFiles files = new ProfileFiles(node.core.settings());
         node.surroundings.replicaset = new ProfileCommand(new Member(), node.core, files)::run;
         ClientUnderTest coordinator = node.client();
-        coordinator.client().loggedIn(User.REPLICASET);
+        coordinator.client().loggedIn(SetUser.OPERATOR.user());
         StringBuilder profile = new StringBuilder("serial 7\n");
         for (int i = 0; i < 32; i++) {
             profile.append("user u" + i + " +get ~" + "k".repeat(2000) + "\n");
@@ -54,7 +55,7 @@ final class ProfileCommandTest {
 
         assertThat(coordinator.send("REPLICASET", "PROFILE", "KEEP", sealed(profile + "end\n")))
                 .isEqualTo(":7");
-        assertThat(coordinator.send("ACL USERS")).contains("u31");
+        assertThat(node.client().send("ACL USERS")).contains("u31");
     }
 
     private static String sealed(String text) throws GeneralSecurityException {

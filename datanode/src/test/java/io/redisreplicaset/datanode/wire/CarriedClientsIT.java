@@ -297,7 +297,7 @@ final class CarriedClientsIT {
         String state = "*2\r\n$4\r\nuser\r\n$10\r\nreplicaset\r\n";
         String[] carry = {"REPLICASET", "CARRY", MemberSet.SET_ID, Long.toString(epoch), "plain", state};
         try (Wire ordinary = doors.client(next());
-                Wire node = doors.set.node(master).coordinator()) {
+                Wire node = doors.set.node(master).peer()) {
             assertThat(ordinary.say(carry)).startsWith("-NOPERM");
 
             assertThat(node.send(carry).everythingWithin(PATIENCE))

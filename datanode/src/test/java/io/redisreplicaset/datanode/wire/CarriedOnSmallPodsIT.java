@@ -54,7 +54,7 @@ final class CarriedOnSmallPodsIT {
         List<Wire> subscribers = new ArrayList<>();
         try (Doors doors = pods(folder, 32);
                 Wire publisher = doors.set.node(1).client();
-                Wire between = doors.set.node(0).coordinator()) {
+                Wire between = doors.set.node(0).peer()) {
             for (int i = 0; i < SUBSCRIBERS; i++) {
                 Socket socket = new Socket();
                 socket.setReceiveBufferSize(4096);

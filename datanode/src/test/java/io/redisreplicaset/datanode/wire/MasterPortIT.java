@@ -188,7 +188,7 @@ final class MasterPortIT {
                 plain.say("CONFIG", "SET", "requirepass", "secret");
             }
             try (Wire other = doors.set.node(0).client()) {
-                assertThat(other.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD))
+                assertThat(other.say("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD))
                         .isEqualTo("OK");
                 assertThat(other.say("REPLICASET", "CLIENT", MemberSet.SET_ID, "1"))
                         .isEqualTo("OK");

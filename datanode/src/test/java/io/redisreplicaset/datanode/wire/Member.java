@@ -60,6 +60,13 @@ final class Member implements AutoCloseable {
         return wire;
     }
 
+    /// One that the node takes for another node of its set.
+    Wire peer() {
+        Wire wire = new Wire(port());
+        assertThat(wire.say("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD)).isEqualTo("OK");
+        return wire;
+    }
+
     /// Starts it again on the same folder and port, after its end.
     void startAgain() throws IOException {
         control.close();

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// What the password of a set opens, and what stays closed without it.
 final class SetUserIT {
     private static final String CLIENTS = "of-the-clients";
+    private static final String INTRODUCTION =
+            "REPLCONF replicaset " + MemberSet.SET_ID + " 2 " + "0".repeat(40) + " 0 0 empty x";
 
     @TempDir
     private Path folder;
@@ -28,12 +30,10 @@ final class SetUserIT {
                 for (String[] command : List.of(
                         new String[] {"REPLICASET", "STATUS"},
                         new String[] {"REPLICASET", "WATCH"},
-                        new String[] {"REPLICASET", "FENCE", MemberSet.SET_ID, "2", "client"},
-                        new String[] {
-                            "REPLCONF", "replicaset", MemberSet.SET_ID, "2", "0".repeat(40), "0", "0", "empty", "x"
-                        })) {
+                        new String[] {"REPLICASET", "FENCE", MemberSet.SET_ID, "2", "client"})) {
                     assertThat(client.say(command)).startsWith("-NOPERM").contains("AUTH replicaset <password>");
                 }
+                assertThat(client.say(INTRODUCTION.split(" "))).startsWith("-NOPERM");
                 assertThat(client.say("SET", "key", "value")).isEqualTo("OK");
             }
             assertThat(set.node(0).status("promisedEpoch")).isEqualTo("1");
@@ -41,7 +41,34 @@ final class SetUserIT {
     }
 
     @Test
-    void a_client_can_not_ack_for_a_voter() throws IOException {
+    void each_user_of_the_set_is_refused_the_work_of_the_others_and_of_clients() throws IOException {
+        String ofClients = "GET a,SET a 1,KEYS *,EVAL return 0,MONITOR,SUBSCRIBE c,CONFIG GET *,ACL SETUSER u on,"
+                + "SLOWLOG GET,CLIENT KILL ID 1,SHUTDOWN,REPLICASET YIELD";
+        String steering = "REPLICASET FENCE,REPLICASET PROMOTE,REPLICASET FOLLOW,REPLICASET PAUSE,REPLICASET PEERS,"
+                + "REPLICASET PROFILE,REPLICASET SOURCE,REPLICASET WATCH,BGSAVE";
+        String ofNodes = "PSYNC ? -1,REPLICASET HEARTBEAT,REPLICASET CLIENT,REPLICASET CARRY," + INTRODUCTION;
+        try (MemberSet set = MemberSet.start(folder, 1, "--requirepass", CLIENTS);
+                Wire operator = set.node(0).coordinator();
+                Wire node = set.node(0).peer();
+                Wire backup = set.node(0).client()) {
+            set.elect(1, 0);
+            assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD)).isEqualTo("OK");
+
+            assertRefused(operator, ofClients, ofNodes, "SYNC");
+            assertRefused(node, ofClients, steering);
+            assertRefused(backup, ofClients, steering, ofNodes);
+            assertThat(node.say("REPLICASET", "LATER")).startsWith("-ERR unknown subcommand");
+        }
+    }
+
+    private static void assertRefused(Wire user, String... lists) {
+        for (String command : String.join(",", lists).split(",", -1)) {
+            assertThat(user.say(command.split(" "))).as(command).startsWith("-NOPERM");
+        }
+    }
+
+    @Test
+    void neither_a_client_nor_a_backup_can_ack_for_a_voter() throws IOException {
         try (MemberSet set =
                 MemberSet.start(folder, 2, "--replicaset-durability", "quorum", "--replicaset-quorum-timeout", "600")) {
             set.elect(1, 0);
@@ -49,11 +76,15 @@ final class SetUserIT {
             String voter = set.node(1).nodeId();
             set.node(1).process().killAtOnce();
             try (Wire forger = set.node(0).client();
+                    Wire backup = set.node(0).client();
                     Wire writer = set.node(0).client()) {
+                assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD)).isEqualTo("OK");
+                backup.send("SYNC");
                 forger.send("PSYNC", "?", "-1").readBytes("+FULLRESYNC".length());
                 writer.send("SET", "key", "value");
-                forger.send(
-                        "REPLCONF", "replicaset-ack", voter, "1", set.node(0).status("offset"));
+                for (Wire each : List.of(forger, backup)) {
+                    each.send("REPLCONF", "replicaset-ack", voter, "1", set.node(0).status("offset"));
+                }
                 assertThat(writer.readText()).startsWith("-NOQUORUM");
             }
         }

@@ -57,7 +57,7 @@ public final class BackupJobs {
                 .addToVolumeMounts(NodeContainer.mount(
                         NodeContainer.SET_PASSWORD_VOLUME, NodeCommand.SET_PASSWORD_DIRECTORY, true));
         List<Volume> volumes = new ArrayList<>(
-                List.of(NodePods.secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set))));
+                List.of(NodePods.secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.backupReference(set))));
         if (speaksTls(set)) {
             container
                     .addToArgs("--tls=" + TlsSetup.DIRECTORY)

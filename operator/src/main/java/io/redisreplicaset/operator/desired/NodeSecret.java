@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.desired;
 
+import java.util.List;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.redisreplicaset.operator.api.AuthSpec;
@@ -10,12 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// The two passwords of a set: that of its clients, and that of those who steer its nodes, which are the operator and
-/// the nodes themselves. Whoever holds only the first can read and write data, and not decide who is master.
+/// The two passwords of a set: that of its clients, and that of the operator, from which those of
+/// nodes and backups are derived. Whoever holds only the first can read and write data, and not decide who is master.
 public final class NodeSecret {
     public static final String PROFILE_KEY = "profile";
 
     private static final String PASSWORD_KEY = "password";
+    private static final String BACKUP_KEY = "backup-passwords";
 
     /// 40 of 62 letters and digits: 238 bits, and nothing that a shell or a URL would take for more than a letter.
     private static final int PASSWORD_CHARS = 40;
@@ -48,12 +50,17 @@ public final class NodeSecret {
                 .build();
     }
 
-    /// The Secret that holds the text of the set's profile.
-    public static Secret ofProfile(RedisReplicaSet set, String text) {
-        return holding(
-                set,
-                new AuthSpec.SecretRef(Names.profileSecret(set.getMetadata().getName()), PROFILE_KEY),
-                text);
+    /// Where the passwords of backups are, one a line. They lie beside the profile, so that one write changes both.
+    static AuthSpec.SecretRef backupReference(RedisReplicaSet set) {
+        return new AuthSpec.SecretRef(Names.profileSecret(set.getMetadata().getName()), BACKUP_KEY);
+    }
+
+    /// The Secret that holds the text of the set's profile, and the passwords of backups that go with it.
+    public static Secret ofProfile(RedisReplicaSet set, String text, List<String> ofBackups) {
+        return holding(set, backupReference(set), String.join("\n", ofBackups))
+                .edit()
+                .addToData(PROFILE_KEY, base64(text))
+                .build();
     }
 
     /// A new password.

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 final class NodeCut {
     private static final Duration COMMAND = Duration.ofSeconds(10);
 
-    /// A line of CLIENT LIST. CLIENT KILL USER does not know that user.
+    /// A line of CLIENT LIST. CLIENT KILL USER does not know the users of the set.
     private static final Pattern OF_THE_SET = Pattern.compile("(?m)^id=(\\d+) .* user=replicaset\\b");
 
     private final int port;
@@ -45,16 +45,26 @@ final class NodeCut {
     void make() throws IOException {
         try (NodeConnection node = open()) {
             givePassword(node, "TRY", strangePassword);
-            String clients = StatusMap.text(call(node, List.of("CLIENT", "LIST")), "CLIENT LIST");
-            for (MatchResult ofTheSet : OF_THE_SET.matcher(clients).results().toList()) {
-                // That spares this connection.
-                call(node, List.of("CLIENT", "KILL", "ID", ofTheSet.group(1)));
-            }
-            call(node, List.of("CLIENT", "KILL", "TYPE", "master"));
+        }
+        closeConnectionsOfTheSet();
+        try (NodeConnection node = open()) {
             // Its own heartbeats: it hangs up, and then calls the same peers again, in vain.
             List<String> peers = peers(StatusMap.of(call(node, List.of("REPLICASET", "STATUS"))));
             call(node, List.of("REPLICASET", "PEERS", setId));
             call(node, peers);
+        } catch (StatusMap.MissingField strange) {
+            throw new IOException(strange.getMessage(), strange);
+        }
+    }
+
+    /// As a client, which needs no password here: the operator's user may close no connection.
+    private void closeConnectionsOfTheSet() throws IOException {
+        try (NodeConnection client = NodeConnection.open(LocalSet.HOST, port, List.of(), COMMAND)) {
+            String clients = StatusMap.text(call(client, List.of("CLIENT", "LIST")), "CLIENT LIST");
+            for (MatchResult ofTheSet : OF_THE_SET.matcher(clients).results().toList()) {
+                call(client, List.of("CLIENT", "KILL", "ID", ofTheSet.group(1)));
+            }
+            call(client, List.of("CLIENT", "KILL", "TYPE", "master"));
         } catch (StatusMap.MissingField strange) {
             throw new IOException(strange.getMessage(), strange);
         }

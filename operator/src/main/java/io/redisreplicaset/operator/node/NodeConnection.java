@@ -63,6 +63,15 @@ public final class NodeConnection implements AutoCloseable {
     public static NodeConnection open(
             String host, int port, Optional<SSLContext> tls, List<String> passwords, Duration timeout)
             throws IOException {
+        return open(host, port, tls, SetUser.OPERATOR, passwords, timeout);
+    }
+
+    /// The same as any user of the set.
+    ///
+    /// @param passwords of that user
+    public static NodeConnection open(
+            String host, int port, Optional<SSLContext> tls, SetUser user, List<String> passwords, Duration timeout)
+            throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Socket socket = new Socket();
         try {
@@ -77,7 +86,7 @@ public final class NodeConnection implements AutoCloseable {
             }
             NodeConnection connection = new NodeConnection(socket, outermost);
             if (!passwords.isEmpty()) {
-                connection.logIn(NodeLogin.at(address, passwords.getFirst()), passwords, deadline, timeout);
+                connection.logIn(NodeLogin.at(address, user, passwords.getFirst()), passwords, deadline, timeout);
             }
             return connection;
         } catch (IOException failed) {

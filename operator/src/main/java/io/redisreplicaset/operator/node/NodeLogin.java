@@ -18,11 +18,10 @@ import javax.crypto.spec.SecretKeySpec;
 /// One login at a node, without the password on the wire: a remembered address may have gone to a stranger's pod. The
 /// node proves first that it knows the password. `config/docs/node-protocol.md` draws it.
 ///
-/// @param password of the set
+/// @param password of that user
 /// @param address `ip:port` that the connection leads to
 /// @param nonce new for each login
-record NodeLogin(String password, String address, String nonce) {
-    private static final String USER = "replicaset";
+record NodeLogin(SetUser user, String password, String address, String nonce) {
     private static final String HELLO = "HELLO-1";
     private static final String PROOF = "PROOF-1";
     private static final String ALGORITHM = "HmacSHA256";
@@ -31,10 +30,10 @@ record NodeLogin(String password, String address, String nonce) {
     private static final int SEAL_TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    static NodeLogin at(InetSocketAddress node, String password) {
+    static NodeLogin at(InetSocketAddress node, SetUser user, String password) {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
-        return new NodeLogin(password, text(node), HexFormat.of().formatHex(nonce));
+        return new NodeLogin(user, password, text(node), HexFormat.of().formatHex(nonce));
     }
 
     /// As a node has it of itself: eight groups where it is IPv6, in brackets, without a zone.
@@ -47,7 +46,7 @@ record NodeLogin(String password, String address, String nonce) {
 
     /// The first command of the connection.
     List<String> hello() {
-        return List.of("AUTH", USER, HELLO, nonce);
+        return List.of("AUTH", user.word(), HELLO, nonce);
     }
 
     /// The second command, which the operator is logged in with.
@@ -63,7 +62,7 @@ record NodeLogin(String password, String address, String nonce) {
         if (!MessageDigest.isEqual(wanted, words[2].getBytes(StandardCharsets.UTF_8))) {
             return Optional.empty();
         }
-        return Optional.of(List.of("AUTH", USER, PROOF, sign("caller", words[1])));
+        return Optional.of(List.of("AUTH", user.word(), PROOF, sign("caller", words[1])));
     }
 
     private static boolean isNonce(String text) {
@@ -73,12 +72,12 @@ record NodeLogin(String password, String address, String nonce) {
     /// @param side whose proof it is: `node` or `caller`
     String sign(String side, String nodeNonce) {
         String signed = String.join(" ", "replicaset-login-1", side, address, nonce, nodeNonce);
-        return HexFormat.of().formatHex(mac(signed));
+        return HexFormat.of().formatHex(mac(password, signed));
     }
 
     /// The same login by another password.
     NodeLogin by(String other) {
-        return new NodeLogin(other, address, nonce);
+        return new NodeLogin(user, other, address, nonce);
     }
 
     /// The text in a form that only those can read who know the password.
@@ -89,7 +88,7 @@ record NodeLogin(String password, String address, String nonce) {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(
                     Cipher.ENCRYPT_MODE,
-                    new SecretKeySpec(mac("replicaset-seal-1"), "AES"),
+                    new SecretKeySpec(mac(password, "replicaset-seal-1"), "AES"),
                     new GCMParameterSpec(SEAL_TAG_BITS, once));
             ByteArrayOutputStream sealed = new ByteArrayOutputStream();
             sealed.writeBytes(once);
@@ -100,7 +99,7 @@ record NodeLogin(String password, String address, String nonce) {
         }
     }
 
-    private byte[] mac(String signed) {
+    static byte[] mac(String password, String signed) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(password.getBytes(StandardCharsets.UTF_8), ALGORITHM));

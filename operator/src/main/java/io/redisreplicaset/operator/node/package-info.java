@@ -8,7 +8,7 @@
 /// | file | what |
 /// |---|---|
 /// | [NodeConnection] | one connection: commands with deadlines, and the pushes of a watch |
-/// | [NodeLogin] | how operator and node know each other |
+/// | [NodeLogin], [SetUser] | how operator and node know each other; as whom |
 /// | [RespReader], [RespReply] | the bytes, bounded |
 /// | [StatusMap] | the reply of `REPLICASET STATUS`, field by field |
 @NullMarked

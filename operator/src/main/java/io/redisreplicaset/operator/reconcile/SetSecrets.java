@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.redisreplicaset.operator.node.SetUser;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -183,7 +184,8 @@ final class SetSecrets implements ProfileStore {
 
     @Override
     public void store(Profile next) {
-        ofProfile = write(NodeSecret.ofProfile(set, ProfileText.of(next)), ofProfile);
+        List<String> ofBackups = next.setPasswords().stream().map(SetUser.BACKUP::password).toList();
+        ofProfile = write(NodeSecret.ofProfile(set, ProfileText.of(next), ofBackups), ofProfile);
         profile = next;
     }
 

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.transfer;
 
+import io.redisreplicaset.operator.node.SetUser;
 import io.redisreplicaset.operator.backup.Receipt;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
@@ -20,7 +21,7 @@ import javax.net.ssl.SSLContext;
 ///
 /// The operator chose it by a status that may be seconds old. So both it and the master are asked again here: the
 /// snapshot begins only when the node holds all that the master held when it was asked.
-record SnapshotSource(Address node, Address master, Optional<SSLContext> tls, String password) {
+record SnapshotSource(Address node, Address master, Optional<SSLContext> tls, List<String> passwords) {
     private static final Duration REPLY = Duration.ofSeconds(10);
     private static final Duration CATCH_UP = Duration.ofSeconds(30);
     private static final Duration LOOK = Duration.ofMillis(20);
@@ -49,7 +50,7 @@ record SnapshotSource(Address node, Address master, Optional<SSLContext> tls, St
 
     private NodeConnection open(Address address) throws IOException {
         try {
-            return NodeConnection.open(address.host(), address.port(), tls, List.of(password), REPLY);
+            return NodeConnection.open(address.host(), address.port(), tls, SetUser.BACKUP, passwords, REPLY);
         } catch (IOException failed) {
             throw new IOException(address.host() + ": " + PlainReason.of(failed), failed);
         }

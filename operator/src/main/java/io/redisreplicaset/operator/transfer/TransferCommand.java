@@ -79,7 +79,7 @@ public final class TransferCommand {
         @Option(names = "--master", required = true, paramLabel = "HOST:PORT", description = "Says what it must hold.")
         private String master = "";
 
-        @Option(names = "--password-file", required = true, paramLabel = "FILE", description = "That of the nodes.")
+        @Option(names = "--password-file", required = true, paramLabel = "FILE", description = "Those of the user replicaset:backup, one a line.")
         private Path passwordFile = Path.of("");
 
         @Option(names = "--tls", paramLabel = "FOLDER", description = "Has tls.crt, tls.key and ca.crt of the nodes.")
@@ -90,8 +90,8 @@ public final class TransferCommand {
 
         @Override
         String run() throws IOException, InterruptedException, UnfitException {
-            String password = Files.readString(passwordFile).replaceFirst("\r?\n\\z", "");
-            SnapshotSource source = new SnapshotSource(address(node), address(master), context(), password);
+            List<String> passwords = Files.readAllLines(passwordFile);
+            SnapshotSource source = new SnapshotSource(address(node), address(master), context(), passwords);
             Archive archive = store.open();
             archive.requireFree(path);
             for (String earlier : discarded) {

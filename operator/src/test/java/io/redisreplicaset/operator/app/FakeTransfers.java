@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.app;
 
+import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
@@ -69,6 +70,14 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
         }
     }
 
+    /// @param items none for all keys
+    private static void mount(Secret secret, List<KeyToPath> items, Path place) throws IOException {
+        List<KeyToPath> all = secret.getData().keySet().stream().map(key -> new KeyToPath(key, null, key)).toList();
+        for (KeyToPath item : items.isEmpty() ? all : items) {
+            Files.write(place.resolve(item.getPath()), Base64.getDecoder().decode(secret.getData().get(item.getKey())));
+        }
+    }
+
     private ContainerStatus run(PodSpec pod, Container container, Path disk) throws IOException {
         Path root = Files.createTempDirectory(folder, "transfer");
         List<String> words = new ArrayList<>(container.getArgs());
@@ -83,10 +92,7 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
                         .inNamespace(namespace)
                         .withName(volume.getSecret().getSecretName())
                         .require();
-                for (var entry : secret.getData().entrySet()) {
-                    Files.write(
-                            place.resolve(entry.getKey()), Base64.getDecoder().decode(entry.getValue()));
-                }
+                mount(secret, volume.getSecret().getItems(), place);
             }
             words.replaceAll(word -> word.replace("=" + mount.getMountPath(), "=" + place));
         }

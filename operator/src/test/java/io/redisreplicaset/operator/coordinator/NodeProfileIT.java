@@ -20,22 +20,22 @@ final class NodeProfileIT {
                 folder, FreePorts.inARow(1), "set", "cache-0", "--replicaset-durability", "quorum-fsync");
         try (NodeConnection open = NodeTalk.open(node.awaitAnswer().port(), RealNode.SET_PASSWORD)) {
             String[] get = {"CONFIG", "GET", "hz", "proto-max-bulk-len", "client-output-buffer-limit", "appendfsync"};
-            String atFirst = NodeTalk.ask(open, get);
+            String atFirst = NodeTalk.ask(node.port(), get);
 
             assertThat(send(open, "KEEP", 5, "config hz 20\nuser u +nonsense")).startsWith("-BADPROFILE user u: ");
             assertThat(send(open, "KEEP", 5, "config maxmemory 1kb\nuser u +get"))
                     .contains("less than maxmemory");
-            assertThat(NodeTalk.ask(open, get)).isEqualTo(atFirst);
-            assertThat(NodeTalk.ask(open, "ACL", "USERS")).isEqualTo("default");
+            assertThat(NodeTalk.ask(node.port(), get)).isEqualTo(atFirst);
+            assertThat(NodeTalk.ask(node.port(), "ACL", "USERS")).isEqualTo("default");
 
             assertThat(send(open, "TRY", 6, """
                     config hz 20
                     config proto-max-bulk-len 2mb
                     config client-output-buffer-limit pubsub 3 2 1
                     config appendfsync no""")).isEqualTo("0");
-            assertThat(NodeTalk.ask(open, get)).contains("hz 20", "2097152", "pubsub 3 2 1", "appendfsync always");
+            assertThat(NodeTalk.ask(node.port(), get)).contains("hz 20", "2097152", "pubsub 3 2 1", "appendfsync always");
             assertThat(send(open, "KEEP", 5, "")).isEqualTo("5");
-            assertThat(NodeTalk.ask(open, get)).isEqualTo(atFirst);
+            assertThat(NodeTalk.ask(node.port(), get)).isEqualTo(atFirst);
 
             assertThat(send(open, "KEEP", 4, "config hz 20")).startsWith("-STALEPROFILE");
             assertThat(NodeTalk.ask(node.port(), "REPLICASET", "PROFILE")).startsWith("-NOPERM");

@@ -36,7 +36,7 @@ final class NodeLoginTest {
     @MethodSource("vectors")
     void proofs_are_those_of_the_protocol(String line) {
         String[] vector = line.split("\t", -1);
-        NodeLogin login = new NodeLogin(vector[0], vector[1], vector[2]);
+        NodeLogin login = new NodeLogin(SetUser.OPERATOR, vector[0], vector[1], vector[2]);
 
         assertThat(login.proof("PROOF-1 " + vector[3] + " " + vector[4]))
                 .contains(List.of("AUTH", "replicaset", "PROOF-1", vector[5]));
@@ -46,11 +46,16 @@ final class NodeLoginTest {
     }
 
     @Test
+    void the_password_of_backups_is_derived_as_a_node_does_it() {
+        assertThat(SetUser.BACKUP.password(PASSWORD)).isEqualTo("b2290516218c7a8f7374f08c90e3eee9e9d8b9cf15bfa6fabf9303041c9dde0e");
+    }
+
+    @Test
     void each_login_has_a_nonce_of_its_own() {
         InetSocketAddress node = new InetSocketAddress(InetAddress.getLoopbackAddress(), 6379);
 
-        List<String> first = NodeLogin.at(node, PASSWORD).hello();
-        List<String> second = NodeLogin.at(node, PASSWORD).hello();
+        List<String> first = NodeLogin.at(node, SetUser.OPERATOR, PASSWORD).hello();
+        List<String> second = NodeLogin.at(node, SetUser.OPERATOR, PASSWORD).hello();
 
         assertThat(first).isNotEqualTo(second);
     }

@@ -14,7 +14,7 @@ public final class ProvenNode {
     /// @param address `ip:port` that the caller reached
     public static String answer(String hello, String address, String password) {
         List<String> lines = hello.lines().toList();
-        NodeLogin login = new NodeLogin(password, address, lines.getLast());
+        NodeLogin login = new NodeLogin(SetUser.OPERATOR, password, address, lines.getLast());
         return "+PROOF-1 " + NONCE + " " + login.sign("node", NONCE) + "\r\n";
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.connection;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FRAMES_HISTORY;
@@ -128,9 +129,8 @@ public final class ConnectionCommands {
     }
 
     private static void authenticate(Invocation in, String name, byte[] password) {
-        User user = name.equals(User.REPLICASET.name()) && isPasswordOfTheSet(in, password)
-                ? User.REPLICASET
-                : in.node().access().users().admit(name, password);
+        Optional<SetUser> ofTheSet = SetUser.named(name).filter(named -> isPasswordOf(named, in, password));
+        User user = ofTheSet.isPresent() ? ofTheSet.get().user() : in.node().access().users().admit(name, password);
         if (user == null) {
             in.node().access().noteFailedLogin(in, name);
             throw new ErrorReply("WRONGPASS invalid username-password pair or user is disabled.");
@@ -138,9 +138,9 @@ public final class ConnectionCommands {
         in.client().loggedIn(user);
     }
 
-    private static boolean isPasswordOfTheSet(Invocation in, byte[] given) {
+    private static boolean isPasswordOf(SetUser user, Invocation in, byte[] given) {
         Optional<SetPassword> ofTheSet = in.node().membership().password();
-        return ofTheSet.isPresent() && ofTheSet.get().is(given);
+        return ofTheSet.isPresent() && ofTheSet.get().is(user, given);
     }
 
     private static void hello(Invocation in) {

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.command.connection;
 
-import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.Connection;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 import io.redisreplicaset.datanode.login.SetPassword;
 
-/// `AUTH replicaset HELLO-1 <nonce>` and `AUTH replicaset PROOF-1 <proof>`: how programs of the set log in. A person at
+/// `AUTH <user> HELLO-1 <nonce>` and `AUTH <user> PROOF-1 <proof>`: how programs of the set log in. A person at
 /// a shell says `AUTH replicaset <password>`.
 final class SetLogin {
     /// AUTH, the user, the step and its argument: one word more than any AUTH of Redis has.
@@ -17,7 +17,7 @@ final class SetLogin {
     private SetLogin() {}
 
     static boolean isMeant(Invocation in) {
-        return in.count() == WORDS && in.text(1).equals(User.REPLICASET.name());
+        return in.count() == WORDS && SetUser.named(in.text(1)).isPresent();
     }
 
     static void run(Invocation in, SetPassword password) {
@@ -35,7 +35,7 @@ final class SetLogin {
             throw new ErrorReply("ERR AUTH replicaset HELLO-1: wanted a nonce of 32 hex digits, got another word");
         }
         Connection connection = in.client().connection();
-        LoginChallenge challenge = password.challenge(connection.localAddress(), nonce);
+        LoginChallenge challenge = password.challenge(SetUser.named(in.text(1)).orElseThrow(), connection.localAddress(), nonce);
         in.client().challenge(challenge);
         in.reply().simple(challenge.reply());
     }
@@ -45,7 +45,7 @@ final class SetLogin {
         if (challenge == null || !challenge.isMetBy(in.bytes(3))) {
             throw new ErrorReply("WRONGPASS this does not prove the password of the set");
         }
-        in.client().loggedIn(User.REPLICASET);
+        in.client().loggedIn(challenge.user().user());
         in.reply().ok();
     }
 }

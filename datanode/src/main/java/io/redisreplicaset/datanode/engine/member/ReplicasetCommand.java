@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.member;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
@@ -59,11 +60,7 @@ final class ReplicasetCommand implements MembershipControl {
 
     @Override
     public void run(Invocation in) {
-        // Another set knows no password but that of a client, whose ACL has allowed this command.
-        if (!in.client().isControl() && !in.is(1, "yield")) {
-            throw new ErrorReply("NOPERM REPLICASET is for the operator and the nodes of the set:"
-                    + " 'AUTH replicaset <password>' comes first");
-        }
+        requireRight(in);
         if (machine.ports().replication().isReplacingData() && changesUpstream(in)) {
             throw new ErrorReply("LOADING This node reads its data from a file that holds all of it. Ask again");
         }
@@ -71,6 +68,21 @@ final class ReplicasetCommand implements MembershipControl {
             throw in.node().scripts().busy();
         }
         run(machine.membership().commands(), in, core.clock().nanos());
+    }
+
+    private static void requireRight(Invocation in) {
+        SetUser user = in.client().user().ofTheSet();
+        String subcommand = Ascii.lowerCase(in.text(1));
+        // Another set knows no password but that of a client, whose ACL has allowed this command.
+        boolean isOfClients = subcommand.equals("yield");
+        if (user == null && !isOfClients) {
+            throw new ErrorReply("NOPERM REPLICASET is for the operator and the nodes of the set:"
+                    + " 'AUTH replicaset <password>' comes first");
+        }
+        if (user != null && (isOfClients || user.isBarredFrom(subcommand))) {
+            throw new ErrorReply(
+                    "NOPERM this user has no permissions to run the 'replicaset|" + subcommand + "' command");
+        }
     }
 
     private void run(CoordinatorCommands commands, Invocation in, long nowNanos) {

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.replicas;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.membership.ReplicaHello;
@@ -122,8 +123,8 @@ public final class ReplicaOptions {
 
     private static void greet(Invocation in, int index, ReplicaPeer peer, Effects effects) {
         // Not "ERR": a replica takes that for the answer of a server of no set, and would follow without its epoch.
-        if (in.node().membership().isMember() && !in.client().isControl()) {
-            throw new ErrorReply("NOPERM REPLCONF replicaset: 'AUTH replicaset <password>' comes first");
+        if (in.node().membership().isMember() && !isFromANode(in)) {
+            throw new ErrorReply("NOPERM REPLCONF replicaset is for the nodes of the set");
         }
         List<String> arguments = new ArrayList<>();
         for (int i = index + 1; i < in.count(); i++) {
@@ -142,12 +143,16 @@ public final class ReplicaOptions {
         in.reply().simple(reply.substring(1));
     }
 
+    private static boolean isFromANode(Invocation in) {
+        return in.client().user().ofTheSet() == SetUser.NODE;
+    }
+
     private static void memberAck(Invocation in, int index, ReplicaPeer peer, Effects effects) {
         boolean isWellFormed = in.count() == MEMBER_ACK_ARGUMENTS
                 && in.request().isLong(index + 2)
                 && in.request().isLong(index + 3);
         // From anybody else it would be a vote for a write that no disk of the set holds.
-        if (in.client().isReplica() && in.client().isControl() && isWellFormed) {
+        if (in.client().isReplica() && isFromANode(in) && isWellFormed) {
             effects.memberAcked(
                     peer,
                     in.text(index + 1),

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command.acl;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.User;
@@ -93,7 +94,7 @@ final class AclCommandsTest {
 
     @Test
     void the_user_of_the_set_stays_whatever_is_said_of_users() {
-        ann.client().loggedIn(User.REPLICASET);
+        ann.client().loggedIn(SetUser.OPERATOR.user());
         node.core.access().keepIn(new FileInMemory("user bob on"));
 
         assertThat(admin.send("ACL SETUSER replicaset on")).startsWith("-ERR ");

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.replication.replica;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.replication.PsyncRequest;
@@ -116,7 +117,7 @@ final class LinkTrace {
     /// What an upstream of the same set answers to [#login].
     private static String proof() {
         return new SetPassword("of-the-set", new Random(2))
-                .challenge(ADDRESS, login().hello().getLast())
+                .challenge(SetUser.NODE, ADDRESS, login().hello().getLast())
                 .reply();
     }
 
