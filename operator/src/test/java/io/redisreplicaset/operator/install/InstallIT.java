@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.CommittedFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,7 @@ final class InstallIT {
                             .build())
                     .create();
         }
+        apply(Manifests.parse(new CommittedFile("operator/src/test/resources/monitoring-crds.yaml").text()), false);
         apply(Manifests.ofChart(""), false);
     }
 
@@ -54,6 +56,9 @@ final class InstallIT {
                         "{rbac: {scope: namespace}, watchNamespaces: [market, bank]}",
                         "crds: {keep: false}",
                         "{page: {enabled: true}, dashboard: {enabled: true}}",
+                        "{podMonitor: {enabled: true}, prometheusRule: {enabled: true}}",
+                        "{podMonitor: {enabled: true, interval: 1m, labels: {a: b}}, watchNamespaces: [market, bank]}",
+                        "prometheusRule: {enabled: true, labels: {a: b}, runbookUrl: 'https://wiki.example.com/rrs'}",
                         "{nodeSelector: {a: b}, tolerations: [{operator: Exists}], priorityClassName: system-cluster-critical}",
                         "{imagePullSecrets: [{name: s}], podLabels: {a: b}, podAnnotations: {c: d}}")
                 .map(values -> dynamicTest(values, () -> apply(Manifests.ofChart(values), true)));

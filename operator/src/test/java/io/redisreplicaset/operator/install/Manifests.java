@@ -57,7 +57,7 @@ record Manifests(List<JsonNode> documents) {
         return Optional.of(parse(text));
     }
 
-    private static Manifests parse(String text) throws IOException {
+    static Manifests parse(String text) throws IOException {
         List<JsonNode> documents = new ArrayList<>();
         try (MappingIterator<JsonNode> iterator = YAML.readerFor(JsonNode.class).readValues(text)) {
             while (iterator.hasNextValue()) {
