@@ -15,6 +15,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each step is planned from the stored text alone, as by a coordinator that has just begun. `c` is the master.
 final class ProfilePlannerTest {
@@ -168,18 +170,70 @@ final class ProfilePlannerTest {
                 case 2 -> states.clear();
                 default -> {}
             }
-            String where = "seed 13, step " + i + ": " + step();
-            for (Profile node : held.values()) {
-                String proven = node.setPasswords().getFirst();
-                assertThat(takes(node, published)).as(where).isTrue();
-                assertThat(stored.setPasswords()).as(where).contains(proven);
-                assertThat(held.values())
-                        .as(where)
-                        .allMatch(caller -> caller.setPasswords().contains(proven));
-            }
+            assertNobodyIsLockedOut("seed 13, step " + i + ": " + step());
         }
         states.clear();
         assertThat(settle().reason()).isEqualTo("ConfigApplied");
         assertThat(stored.setPasswords()).containsExactly(wish.setPassword().orElseThrow());
+    }
+
+    private void assertNobodyIsLockedOut(String where) {
+        for (Profile node : held.values()) {
+            String proven = node.setPasswords().getFirst();
+            assertThat(takes(node, published)).as(where).isTrue();
+            assertThat(stored.setPasswords()).as(where).contains(proven);
+            assertThat(held.values())
+                    .as(where)
+                    .allMatch(caller -> caller.setPasswords().contains(proven));
+        }
+    }
+
+    /// The operator is killed after every step anyway, since [#step] remembers nothing. This happens while it is away.
+    enum Meanwhile {
+        NOTHING,
+        THE_SECRETS_ARE_CHANGED_BACK,
+        THE_SECRETS_ARE_CHANGED_AGAIN,
+        A_REPLICA_IS_OUT_OF_REACH,
+        THE_MASTER_IS_OUT_OF_REACH
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_rotation_is_finished_whichever_step_was_the_last_of_the_operator_before(Meanwhile meanwhile) {
+        int steps = new ProfilePlannerTest().rotate("new", Integer.MAX_VALUE);
+        assertThat(steps).isGreaterThan(20);
+        for (int last = 0; last <= steps; last++) {
+            ProfilePlannerTest set = new ProfilePlannerTest();
+            set.rotate("new", last);
+            String wanted = switch (meanwhile) {
+                case THE_SECRETS_ARE_CHANGED_BACK -> "old";
+                case THE_SECRETS_ARE_CHANGED_AGAIN -> "newer";
+                case NOTHING, A_REPLICA_IS_OUT_OF_REACH, THE_MASTER_IS_OUT_OF_REACH -> "new";
+            };
+            set.states.put("a", meanwhile == Meanwhile.A_REPLICA_IS_OUT_OF_REACH ? State.OUT_OF_REACH : State.ANSWERS);
+            set.states.put("c", meanwhile == Meanwhile.THE_MASTER_IS_OUT_OF_REACH ? State.OUT_OF_REACH : State.ANSWERS);
+            set.rotate(wanted, 100);
+            set.states.clear();
+            set.rotate(wanted, 100);
+
+            assertThat(set.published).as("after step %d", last).isEqualTo(wanted);
+            assertThat(set.held.values()).as("after step %d", last).allSatisfy(node -> {
+                assertThat(node.setPasswords()).containsExactly(wanted);
+                assertThat(node.users().values()).flatMap(Account::passwords).hasSize(1);
+            });
+        }
+    }
+
+    /// Takes the applications and the set towards that password, and looks after each step whether all get in.
+    ///
+    /// @return the steps that were taken
+    private int rotate(String password, int mostSteps) {
+        wish = wish("auth: {rotationGraceSeconds: 0}", password, password);
+        int steps = 0;
+        while (steps < mostSteps && !(step() instanceof Rest)) {
+            steps++;
+            assertNobodyIsLockedOut("step " + steps + " towards " + password);
+        }
+        return steps;
     }
 }

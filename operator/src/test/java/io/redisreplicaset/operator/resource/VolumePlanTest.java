@@ -7,6 +7,8 @@ import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.topology.DiskSpace;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class VolumePlanTest {
@@ -36,6 +38,34 @@ final class VolumePlanTest {
         assertThat(plan("size: 2Mi", master, volume("b", 2, 1)).next()).isEmpty();
         assertThat(plan("size: 2Mi", master, volume("b", 2, 2)).next())
                 .contains(new VolumePlan.Growth("master", "2Mi"));
+    }
+
+    /// A plan is made of the claims alone, so an operator that was killed leaves nothing behind but those.
+    @Test
+    void growth_goes_on_from_every_state_that_a_killed_operator_can_leave() {
+        List<String> names = List.of("master", "b", "c");
+        for (int state = 0; state < 27; state++) {
+            Map<String, VolumePlan.Volume> claims = new TreeMap<>();
+            for (int i = 0, digits = state; i < names.size(); i++, digits /= 3) {
+                // Untouched, asked for, or grown.
+                claims.put(names.get(i), volume(names.get(i), digits % 3 > 0 ? 2 : 1, digits % 3 > 1 ? 2 : 1));
+            }
+            for (int turn = 0; turn <= names.size(); turn++) {
+                growOne(claims);
+            }
+            assertThat(claims.values()).as("from state %d", state).allMatch(each -> each.capacityBytes() == 2 * MIB);
+        }
+    }
+
+    /// One turn of a new operator, and then one of the storage driver.
+    private static void growOne(Map<String, VolumePlan.Volume> claims) {
+        plan("size: 2Mi", claims.values().toArray(VolumePlan.Volume[]::new))
+                .next()
+                .ifPresent(growth -> {
+                    assertThat(claims.values()).noneMatch(VolumePlan.Volume::isGrowing);
+                    claims.put(growth.claim(), volume(growth.claim(), 2, 1));
+                });
+        claims.replaceAll((name, each) -> each.isGrowing() ? volume(name, 2, 2) : each);
     }
 
     @Test

@@ -6,9 +6,12 @@ import io.redisreplicaset.operator.tls.Rollover.Step;
 import io.redisreplicaset.operator.topology.NodeStatus.Certificates;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class RolloverTest {
@@ -73,6 +76,35 @@ final class RolloverTest {
                 .isEqualTo(waiting);
         assertThat(next(showing, foreign, having(showing), Optional.empty())).isEqualTo(waiting);
         assertGives(next(showing, foreign, having(showing), having(showing)), foreign);
+    }
+
+    /// A step is planned from the Secret and the nodes alone, so any may be the last of an operator.
+    @Test
+    void nodes_trust_each_other_in_every_order_in_which_operators_give_files_and_kubelets_bring_them() {
+        assertThat(explore(new Files(old, old, old), new HashSet<>()))
+                .containsExactly(new Files(foreign, foreign, foreign));
+    }
+
+    /// What the Secret holds, and what each of two nodes has read.
+    private record Files(Credentials given, Credentials first, Credentials second) {}
+
+    /// @return the states from which nothing leads on
+    private Set<Files> explore(Files now, Set<Files> seen) {
+        Set<Files> ends = new HashSet<>();
+        if (!seen.add(now)) {
+            return ends;
+        }
+        assertThat(now.first().trusting(now.second().authorities()).isValid(NOW))
+                .isTrue();
+        assertThat(now.second().trusting(now.first().authorities()).isValid(NOW))
+                .isTrue();
+        List<Files> following = new ArrayList<>(List.of(
+                new Files(now.given(), now.given(), now.second()), new Files(now.given(), now.first(), now.given())));
+        if (next(now.given(), foreign, having(now.first()), having(now.second())) instanceof Step.Give give) {
+            following.add(new Files(give.next(), now.first(), now.second()));
+        }
+        following.forEach(each -> ends.addAll(explore(each, seen)));
+        return following.stream().allMatch(now::equals) ? Set.of(now) : ends;
     }
 
     @Test
