@@ -101,6 +101,11 @@ bench-sentinel: build ## Measure our Sentinel against redis-sentinel: failovers,
 bench-sets: $(BUILT) ## Measure one operator with 200 sets of three, some five minutes (ARGS=--help: options).
 	@config/bench/sets $(ARGS)
 
+.PHONY: bench-planned
+bench-planned: build ## Measure what a Jedis pool notices of planned changes, some ten minutes (ARGS="3 drain": rounds, changes).
+	@$(MVN) -q test-compile
+	@config/bench/planned $(ARGS)
+
 .PHONY: torture
 torture: build ## Torment sets with faults under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).
 	@$(MVN) -q test-compile

@@ -39,6 +39,7 @@ final class FakeKubelet implements AutoCloseable {
     private final KubernetesClient client;
     private final String namespace;
     private final Path folder;
+    private final Duration period;
     private final PodAddresses addresses = new PodAddresses();
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
     private final FakeTransfers transfers;
@@ -49,6 +50,12 @@ final class FakeKubelet implements AutoCloseable {
     /// @param program the data node
     /// @param folder for the disks
     FakeKubelet(KubernetesClient client, String namespace, Path program, Path folder) {
+        this(client, namespace, program, folder, LOOK);
+    }
+
+    /// @param period between two looks at the pods, and between two probes
+    FakeKubelet(KubernetesClient client, String namespace, Path program, Path folder, Duration period) {
+        this.period = period;
         this.client = client;
         this.namespace = namespace;
         this.program = program;
@@ -73,7 +80,7 @@ final class FakeKubelet implements AutoCloseable {
         try {
             while (!isClosed) {
                 lookAtAll();
-                Thread.sleep(LOOK);
+                Thread.sleep(period);
             }
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
@@ -291,7 +298,7 @@ final class FakeKubelet implements AutoCloseable {
                     } else if (failures >= PROBE_FAILURES) {
                         ready = null;
                     }
-                    Thread.sleep(LOOK);
+                    Thread.sleep(period);
                 }
             } catch (InterruptedException over) {
                 Thread.currentThread().interrupt();

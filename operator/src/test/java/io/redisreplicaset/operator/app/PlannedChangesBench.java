@@ -1,35 +1,31 @@
 package io.redisreplicaset.operator.app;
 
-import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.redisreplicaset.operator.ApiServer;
-import io.redisreplicaset.operator.Binding;
 import io.redisreplicaset.operator.RealNode;
-import io.redisreplicaset.operator.api.ConditionType;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.NodePorts;
-import io.redisreplicaset.operator.desired.TlsSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.IntConsumer;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisPool;
 
 /// What a plain Jedis pool notices of the changes of the second day: the operator over a real API server, real nodes,
@@ -37,7 +33,11 @@ import redis.clients.jedis.JedisPool;
 @SuppressWarnings("deprecation") // JedisPool is what applications have
 final class PlannedChangesBench {
     private static final String NAMESPACE = "planned";
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final int ROUNDS = Integer.getInteger("rrs.planned.rounds", 10);
+    private static final String ONLY = System.getProperty("rrs.planned.only", "");
+
+    /// As often as a real kubelet probes. That of the tests would take a processor from what is measured.
+    private static final Duration KUBELET_PERIOD = Duration.ofSeconds(1);
 
     /// Until the code of the nodes and of the client is compiled.
     private static final int WARM_UP_WRITES = 2_000;
@@ -47,9 +47,25 @@ final class PlannedChangesBench {
 
     private final KubernetesClient client = SERVER.client();
     private final OperatedSet set = new OperatedSet(client, NAMESPACE);
+    private final SoftAssertions verdict = new SoftAssertions();
+
+    /// What a proxy knows of the master's Service.
+    private final SharedIndexInformer<EndpointSlice> slices = client.discovery()
+            .v1()
+            .endpointSlices()
+            .inNamespace(NAMESPACE)
+            .withLabel("kubernetes.io/service-name", "cache")
+            .inform();
+
+    private enum Pool {
+        PLAIN,
+        /// Its connection leads through the pod that ends, so an error is no surprise: `config/docs/switchover.md`.
+        PLAIN_AND_CUT,
+        TESTS_ON_BORROW
+    }
 
     @Test
-    void a_plain_pool_sees_no_error_and_loses_no_write(@TempDir Path disks) throws IOException {
+    void a_pool_loses_no_write_and_sees_no_error_but_that_of_a_pod_that_ends(@TempDir Path disks) throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -57,129 +73,97 @@ final class PlannedChangesBench {
                         .endMetadata()
                         .build())
                 .create();
-        try (FakeKubelet _ = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks);
+        try (slices;
+                FakeKubelet _ = new FakeKubelet(client, NAMESPACE, RealNode.PROGRAM, disks, KUBELET_PERIOD);
                 OperatorProcess _ = operator()) {
-            set.create("{durability: Quorum, tls: {}, resources: {limits: {memory: 512Mi}}}");
-            set.awaitRunning();
-            eventually(() -> told("uri").startsWith("rediss:"));
-            JedisPool pool = new JedisPool(
-                    new GenericObjectPoolConfig<>(),
-                    service(),
-                    binding().login().build());
-            try (PooledCounter counter = new PooledCounter(pool)) {
-                eventually(() -> counter.count() > WARM_UP_WRITES);
-                measure("planned switchover", counter, _ -> switchOver());
-                measure("changed maxmemory", counter, this::changeMaxmemory);
-                measure("rotated password", counter, this::rotatePassword);
-                measure("renewed certificate", counter, this::renewCertificate);
+            PlannedChanges changes = new PlannedChanges(set, this::connect);
+            changes.createSet();
+            try (PooledCounter counter = new PooledCounter(pool(Pool.PLAIN), "warm-up")) {
+                PlannedChanges.eventually(() -> counter.count() > WARM_UP_WRITES);
             }
+            measure("password", Pool.PLAIN, changes::rotatePasswords);
+            measure("certificate", Pool.PLAIN, changes::renewCertificate);
+            measure("disk", Pool.PLAIN, changes::growDisks);
+            measure("limit", Pool.PLAIN, changes::raiseLimit);
+            measure("maxmemory", Pool.PLAIN, changes::changeMaxmemory);
+            measure("switchover", Pool.PLAIN, changes::switchOver);
+            measure("drain", Pool.PLAIN_AND_CUT, changes::drainMastersHost);
+            measure("drain, testOnBorrow", Pool.TESTS_ON_BORROW, changes::drainMastersHost);
         }
+        verdict.assertAll();
     }
 
-    private void measure(String what, PooledCounter counter, IntConsumer change) {
-        List<Long> millis = new ArrayList<>();
-        long before = counter.count();
-        for (int round = 0; round < Integer.getInteger("rrs.planned.rounds", 10); round++) {
+    /// Behind each round comes as long a time without a change: its longest gap is what the machine does by itself.
+    private void measure(String what, Pool kind, IntConsumer change) {
+        if (!what.matches(".*(" + ONLY + ").*")) {
+            return;
+        }
+        List<Long> gaps = new ArrayList<>();
+        List<Long> floors = new ArrayList<>();
+        try (PooledCounter counter = new PooledCounter(pool(kind), what)) {
             counter.takeLongestGap();
-            change.accept(round);
-            millis.add(counter.takeLongestGap().toMillis());
-            long acknowledged = counter.count();
-            try (Jedis newcomer = connect()) {
-                assertThat(Long.parseLong(newcomer.get("counter"))).isGreaterThanOrEqualTo(acknowledged);
+            for (int round = 0; round < ROUNDS; round++) {
+                long beganNanos = System.nanoTime();
+                change.accept(round);
+                gaps.add(counter.takeLongestGap().toMillis());
+                rest(Duration.ofNanos(System.nanoTime() - beganNanos));
+                floors.add(counter.takeLongestGap().toMillis());
+                askAsANewcomer(what, counter);
             }
+            System.out.printf(
+                    "figure  %-19s lost or doubled: %d of %d; errors: %d; longest gap, ms: %s; without a change: %s;"
+                            + " rounds: %s%n",
+                    what,
+                    counter.lostOrDoubled(),
+                    counter.acknowledged(),
+                    counter.errors().size(),
+                    spread(gaps),
+                    spread(floors),
+                    gaps);
+            verdict.assertThat(counter.lostOrDoubled()).as(what).isZero();
+            verdict.assertThat(counter.errors())
+                    .as(what)
+                    .hasSizeLessThanOrEqualTo(kind == Pool.PLAIN_AND_CUT ? ROUNDS : 0);
         }
-        assertThat(counter.complaints()).as(what).isEmpty();
+    }
+
+    /// What applications are told now lets them in. Its handshake is in nobody's figures.
+    private void askAsANewcomer(String key, PooledCounter counter) {
+        long acknowledged = counter.count();
+        try (Jedis newcomer = connect()) {
+            assertThat(Long.parseLong(newcomer.get(key))).isGreaterThanOrEqualTo(acknowledged);
+        }
+        counter.takeLongestGap();
+    }
+
+    private static void rest(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException over) {
+            throw new IllegalStateException(over);
+        }
+    }
+
+    private static String spread(List<Long> millis) {
         List<Long> sorted = millis.stream().sorted().toList();
-        System.out.printf(
-                "figure  %-20s longest gap of writes, ms: median %d, worst %d; errors: 0; writes lost or doubled: 0 of"
-                        + " %d; rounds: %s%n",
-                what, sorted.get(sorted.size() / 2), sorted.getLast(), counter.count() - before, millis);
+        return "median " + sorted.get(sorted.size() / 2) + ", worst " + sorted.getLast();
     }
 
-    private void switchOver() {
-        String target = "cache-" + (Integer.parseInt(set.master().substring("cache-".length())) + 1) % 3;
-        annotate("redisreplicaset.io/switchover-to", target);
-        eventually(() -> set.master().equals(target)
-                && !client.resources(RedisReplicaSet.class)
-                        .inNamespace(NAMESPACE)
-                        .withName("cache")
-                        .require()
-                        .getMetadata()
-                        .getAnnotations()
-                        .containsKey("redisreplicaset.io/switchover-to"));
-        set.awaitRunning();
+    private JedisPool pool(Pool kind) {
+        GenericObjectPoolConfig<Jedis> config = new GenericObjectPoolConfig<>();
+        config.setTestOnBorrow(kind == Pool.TESTS_ON_BORROW);
+        JedisClientConfig login = PlannedChanges.binding(set).login().build();
+        return new JedisPool(config, () -> new DefaultJedisSocketFactory(service(), login).createSocket(), login);
     }
 
-    private void changeMaxmemory(int round) {
-        String bytes = Long.toString((100L + round) << 20);
-        set.patch("{config: {maxmemory: '" + bytes + "'}}");
-        eventually(() -> {
-            try (Jedis master = connect()) {
-                return master.configGet("maxmemory").containsValue(bytes);
-            }
-        });
-    }
-
-    private void rotatePassword(int round) {
-        String password = "rotated-" + round;
-        client.secrets()
-                .inNamespace(NAMESPACE)
-                .withName("cache-auth")
-                .patch(MERGE, "{\"stringData\": {\"password\": \"" + password + "\"}}");
-        annotate("look", password);
-        eventually(() -> told("password").equals(password));
-    }
-
-    /// With another CA, which is the longest way.
-    private void renewCertificate(int round) {
-        String authority = told("ca.crt");
-        client.secrets().inNamespace(NAMESPACE).withName("cache-tls-ca").delete();
-        annotate("look", "renewed-" + round);
-        eventually(() -> !told("ca.crt").contains(authority)
-                && set.status().conditions().stream()
-                        .anyMatch(each -> each.type() == ConditionType.TLS_READY
-                                && each.reason().equals("CertificateInForce")));
-    }
-
-    /// Any annotation makes the operator read the Secrets now, and not within a minute.
-    private void annotate(String name, String value) {
-        client.resources(RedisReplicaSet.class)
-                .inNamespace(NAMESPACE)
-                .withName("cache")
-                .patch(MERGE, "{\"metadata\": {\"annotations\": {\"" + name + "\": \"" + value + "\"}}}");
-    }
-
-    private static void eventually(Callable<Boolean> condition) {
-        await().atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(250))
-                .ignoreExceptions()
-                .until(condition);
-    }
-
-    private Binding binding() {
-        return new Binding(TlsSecret.files(client.secrets()
-                .inNamespace(NAMESPACE)
-                .withName("cache-connection")
-                .require()));
-    }
-
-    private String told(String key) {
-        return binding().files().getOrDefault(key, "");
+    private Jedis connect() {
+        return new Jedis(service(), PlannedChanges.binding(set).login().build());
     }
 
     /// Where the Service leads now.
     private HostAndPort service() {
-        String address = client.pods()
-                .inNamespace(NAMESPACE)
-                .withName(set.leadsTo())
-                .require()
-                .getStatus()
-                .getPodIP();
-        return new HostAndPort(address, NodePorts.MASTER);
-    }
-
-    private Jedis connect() {
-        return new Jedis(service(), binding().login().build());
+        EndpointSlice slice = slices.getStore().list().getFirst();
+        return new HostAndPort(slice.getEndpoints().getFirst().getAddresses().getFirst(), NodePorts.MASTER);
     }
 
     private OperatorProcess operator() throws IOException {

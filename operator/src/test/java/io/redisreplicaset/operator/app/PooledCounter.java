@@ -15,27 +15,32 @@ import redis.clients.jedis.exceptions.JedisException;
 @SuppressWarnings("deprecation") // JedisPool is what applications have
 final class PooledCounter implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(2);
-    private static final int MOST_COMPLAINTS = 100;
+    private static final int MOST_ERRORS = 1_000;
 
     private final JedisPool pool;
+    private final String key;
     private final Thread thread;
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
     private volatile boolean isOver;
     private volatile long count;
+    private long acknowledged;
+    private long lostOrDoubled;
     private long answeredNanos = System.nanoTime();
     private long longestGapNanos;
 
-    PooledCounter(JedisPool pool) {
+    /// @param key that does not exist yet
+    PooledCounter(JedisPool pool, String key) {
         this.pool = pool;
+        this.key = key;
         thread = Thread.ofPlatform().name("counter").start(this::run);
     }
 
     private void run() {
         while (!isOver) {
             try (Jedis jedis = pool.getResource()) {
-                answered(jedis.incr("counter"));
+                answered(jedis.incr(key));
             } catch (JedisException failed) {
-                complain(failed.toString());
+                note(failed);
             }
             LockSupport.parkNanos(PACE.toNanos());
         }
@@ -45,15 +50,14 @@ final class PooledCounter implements AutoCloseable {
         long now = System.nanoTime();
         longestGapNanos = Math.max(longestGapNanos, now - answeredNanos);
         answeredNanos = now;
-        if (reply != count + 1) {
-            complain(reply + " behind " + count);
-        }
+        lostOrDoubled += Math.abs(reply - (count + 1));
+        acknowledged++;
         count = reply;
     }
 
-    private synchronized void complain(String what) {
-        if (complaints.size() < MOST_COMPLAINTS) {
-            complaints.add(what);
+    private synchronized void note(JedisException error) {
+        if (errors.size() < MOST_ERRORS) {
+            errors.add(error.toString());
         }
     }
 
@@ -61,15 +65,23 @@ final class PooledCounter implements AutoCloseable {
         return count;
     }
 
-    /// Errors, and replies that were not the next number.
-    synchronized List<String> complaints() {
-        return List.copyOf(complaints);
+    synchronized long acknowledged() {
+        return acknowledged;
+    }
+
+    /// By how much replies were off the next number. A write that ran although its client got an error counts too.
+    synchronized long lostOrDoubled() {
+        return lostOrDoubled;
+    }
+
+    synchronized List<String> errors() {
+        return List.copyOf(errors);
     }
 
     /// The longest time between two replies since the last call, up to one that comes after this call.
     Duration takeLongestGap() {
         long before = count;
-        await().atMost(OperatedSet.PATIENCE).until(() -> count != before);
+        await().atMost(OperatedSet.PATIENCE).pollInterval(PACE).until(() -> count != before);
         synchronized (this) {
             Duration gap = Duration.ofNanos(longestGapNanos);
             longestGapNanos = 0;

@@ -1,0 +1,212 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.BindingBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.Binding;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodeSecret;
+import io.redisreplicaset.operator.desired.TlsSecret;
+import io.redisreplicaset.operator.profile.ProfileText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import redis.clients.jedis.Jedis;
+
+/// The changes of the second day, as a user makes them. Each returns when it is done. The scheduler and the storage
+/// driver, which a bare API server lacks, are played here.
+///
+/// @param master connects to it anew
+record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final String SWITCHOVER = "redisreplicaset.io/switchover-to";
+    private static final int LIMIT_MIB = 512;
+
+    void createSet() {
+        create("{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: planned},"
+                + " provisioner: example.com/none, allowVolumeExpansion: true}");
+        set.create("{durability: Quorum, tls: {}, resources: {limits: {memory: " + LIMIT_MIB + "Mi}},"
+                + " persistence: {enabled: true, size: 1Gi, storageClassName: planned}}");
+        set.awaitRunning();
+        eventually(() -> told("uri").startsWith("rediss:") && provideVolumes("1Gi"));
+    }
+
+    void switchOver(int round) {
+        String target = "cache-" + (Integer.parseInt(set.master().substring("cache-".length())) + 1) % 3;
+        annotate(SWITCHOVER, target);
+        eventually(() -> set.master().equals(target)
+                && !resource().require().getMetadata().getAnnotations().containsKey(SWITCHOVER));
+        set.awaitRunning();
+    }
+
+    /// That of the applications, and that of the operator and the nodes.
+    void rotatePasswords(int round) {
+        for (String name : List.of("cache-auth", "cache-internal")) {
+            secret(name).patch(MERGE, "{\"stringData\": {\"password\": \"" + name + round + "\"}}");
+        }
+        annotate("look", "rotated-" + round);
+        eventually(() -> told("password").equals("cache-auth" + round)
+                && passwordsOfTheSet().equals(List.of("cache-internal" + round))
+                && hasCondition("ConfigApplied"));
+    }
+
+    private List<String> passwordsOfTheSet() {
+        return NodeSecret.password(secret("cache-profile").require(), NodeSecret.PROFILE_KEY)
+                .flatMap(text -> ProfileText.read(text + "\n"))
+                .orElseThrow()
+                .setPasswords();
+    }
+
+    /// With another CA, which is the longest way.
+    void renewCertificate(int round) {
+        String authority = told("ca.crt");
+        secret("cache-tls-ca").delete();
+        annotate("look", "renewed-" + round);
+        eventually(() -> !told("ca.crt").contains(authority) && hasCondition("CertificateInForce"));
+    }
+
+    void growDisks(int round) {
+        String size = (2 + round) + "Gi";
+        set.patch("{persistence: {size: " + size + "}}");
+        eventually(() -> provideVolumes(size) && hasCondition("VolumesHaveRoom"));
+    }
+
+    /// Gives each claim what it asks for.
+    ///
+    /// @return whether all had that size already
+    private boolean provideVolumes(String size) {
+        List<PersistentVolumeClaim> claims = client().persistentVolumeClaims()
+                .inNamespace(set.namespace())
+                .list()
+                .getItems();
+        boolean haveAll = claims.stream()
+                .allMatch(claim -> new Quantity(size)
+                        .equals(claim.getStatus().getCapacity().get("storage")));
+        for (PersistentVolumeClaim claim : claims) {
+            claim.setStatus(new PersistentVolumeClaimStatusBuilder()
+                    .withPhase("Bound")
+                    .withCapacity(claim.getSpec().getResources().getRequests())
+                    .build());
+            client().resource(claim).updateStatus();
+        }
+        return haveAll;
+    }
+
+    /// By so little that the pods are resized in place.
+    void raiseLimit(int round) {
+        String revision = set.status().revision();
+        set.patch("{resources: {limits: {memory: " + (LIMIT_MIB + 1 + round) + "Mi}}}");
+        eventually(() -> !Objects.equals(revision, set.status().revision())
+                && set.status().updatedReplicas() == 3);
+    }
+
+    void changeMaxmemory(int round) {
+        String bytes = Long.toString((100L + round) << 20);
+        set.patch("{config: {maxmemory: '" + bytes + "'}}");
+        eventually(() -> {
+            try (Jedis jedis = master.get()) {
+                return jedis.configGet("maxmemory").containsValue(bytes);
+            }
+        });
+    }
+
+    /// As `kubectl drain`: the host is cordoned, and its pod is told to end right away.
+    void drainMastersHost(int round) {
+        schedule();
+        Resource<Pod> pod = client().pods().inNamespace(set.namespace()).withName(set.master());
+        Pod leaving = pod.require();
+        client().nodes()
+                .withName(leaving.getSpec().getNodeName())
+                .patch(MERGE, "{\"spec\": {\"unschedulable\": true}}");
+        pod.delete();
+        eventually(() -> !pod.require()
+                        .getMetadata()
+                        .getUid()
+                        .equals(leaving.getMetadata().getUid())
+                && pod.require().getStatus().getContainerStatuses().getFirst().getReady());
+        set.awaitRunning();
+    }
+
+    /// Puts each pod that has no host on a new one.
+    private void schedule() {
+        for (Pod pod : client().pods().inNamespace(set.namespace()).list().getItems()) {
+            if (pod.getSpec().getNodeName() == null) {
+                String name = pod.getMetadata().getName();
+                String host = "under-" + pod.getMetadata().getUid();
+                create("{apiVersion: v1, kind: Node, metadata: {name: " + host + "}}");
+                client().raw(
+                                "/api/v1/namespaces/" + set.namespace() + "/pods/" + name + "/binding",
+                                "POST",
+                                new BindingBuilder()
+                                        .withNewMetadata()
+                                        .withName(name)
+                                        .endMetadata()
+                                        .withNewTarget()
+                                        .withKind("Node")
+                                        .withName(host)
+                                        .endTarget()
+                                        .build());
+            }
+        }
+    }
+
+    /// What applications are told now.
+    static Binding binding(OperatedSet set) {
+        return new Binding(TlsSecret.files(set.client()
+                .secrets()
+                .inNamespace(set.namespace())
+                .withName("cache-connection")
+                .require()));
+    }
+
+    private String told(String key) {
+        return binding(set).files().getOrDefault(key, "");
+    }
+
+    private boolean hasCondition(String reason) {
+        return set.status().conditions().stream().anyMatch(each -> each.reason().equals(reason));
+    }
+
+    /// Any annotation makes the operator read the Secrets now, and not within a minute.
+    private void annotate(String name, String value) {
+        resource().patch(MERGE, "{\"metadata\": {\"annotations\": {\"" + name + "\": \"" + value + "\"}}}");
+    }
+
+    /// Seldom: the questions take processors from what is measured.
+    static void eventually(Callable<Boolean> condition) {
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(condition);
+    }
+
+    private void create(String yaml) {
+        client().resource("---\n" + yaml).create();
+    }
+
+    private Resource<RedisReplicaSet> resource() {
+        return client().resources(RedisReplicaSet.class)
+                .inNamespace(set.namespace())
+                .withName("cache");
+    }
+
+    private Resource<Secret> secret(String name) {
+        return client().secrets().inNamespace(set.namespace()).withName(name);
+    }
+
+    private KubernetesClient client() {
+        return set.client();
+    }
+}
