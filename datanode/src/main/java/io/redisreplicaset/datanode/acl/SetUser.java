@@ -14,7 +14,7 @@ public enum SetUser {
     OPERATOR(
             "replicaset",
             Set.of("replicaset", "info", "bgsave"),
-            Set.of("status", "watch", "fence", "promote", "follow", "pause", "peers", "profile", "source")),
+            Set.of("status", "watch", "fence", "promote", "follow", "expect", "pause", "peers", "profile", "source")),
 
     /// Another node of the set: it replicates, acks, and brings clients along.
     NODE("replicaset:node", Set.of("replicaset", "replconf", "psync"), Set.of("heartbeat", "client", "carry")),

@@ -144,6 +144,11 @@ public final class CoordinatorCommands {
         return effects;
     }
 
+    /// `REPLICASET EXPECT`: it changes nothing of what this node is.
+    public Outcome expect(String setId) {
+        return node.config.refusalOf(setId).<Outcome>map(refused -> refused).orElseGet(() -> new Accepted(List.of()));
+    }
+
     /// `REPLICASET PAUSE`: keep writes waiting, at most that long; 0 lets them go on. So it does for a master that was
     /// fenced and whose disk has not taken the promise.
     public Outcome pause(String setId, long millis, long nowNanos) {

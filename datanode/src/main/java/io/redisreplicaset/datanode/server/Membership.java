@@ -106,7 +106,8 @@ record Membership(
     /// @param owner runs on the owner's thread
     void connect(Replication replication, Engine engine, Snapshots snapshots, Executor owner) {
         var memory = new SetMember.MemberDisk(disk, new DiskThread("meta-disk"), owner);
-        member.connect(new SetMember.Ports(memory, replication.ofTheSet(), peers, new Clients(engine), snapshots));
+        member.connect(
+                new SetMember.Ports(memory, replication.ofTheSet(), peers, masterPort, new Clients(engine), snapshots));
     }
 
     private record Clients(Engine engine) implements SetMember.ClientService {

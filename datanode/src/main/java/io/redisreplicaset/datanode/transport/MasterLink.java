@@ -40,6 +40,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     private final Frame.Reader frames = new Frame.Reader();
     private @Nullable Channel channel;
     private @Nullable LoginCall login;
+    private long computedAheadNanos;
     private int answersDue;
     private boolean isTaken;
     private boolean isAbandoned;
@@ -87,7 +88,14 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     }
 
     void open() {
-        HostResolver.resolve(master.host(), master.port(), owner.tasks(), this::connect, this::failed);
+        Optional<ChannelHandlerContext> spare = port.spares().take(master.host(), master.port(), this);
+        if (spare.isPresent()) {
+            channel = spare.get().channel();
+            computedAheadNanos = computingNanos();
+            channelActive(spare.get());
+        } else {
+            HostResolver.resolve(master.host(), master.port(), owner.tasks(), this::connect, this::failed);
+        }
     }
 
     private void connect(InetSocketAddress target) {
@@ -110,7 +118,7 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
     /// How long the link has waited for this node's own part of the handshake.
     long computingNanos() {
         TlsIntake intake = channel == null ? null : channel.pipeline().get(TlsIntake.class);
-        return intake == null ? 0 : intake.computingNanos();
+        return intake == null ? 0 : intake.computingNanos() - computedAheadNanos;
     }
 
     private void failed(String why) {

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.InfoReport;
 import io.redisreplicaset.datanode.engine.InfoSource;
+import io.redisreplicaset.datanode.engine.member.NextMaster;
 import io.redisreplicaset.datanode.engine.shutdown.ShutdownParties;
 import io.redisreplicaset.datanode.login.SetPassword;
 import io.redisreplicaset.datanode.membership.MasterRoute;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 /// ```
 /// Nobody here is ever served from the data of a replica. In a planned switchover the ordinary clients that came by
 /// this port enter the picture again, with their [Luggage].
-public final class MasterPort implements EnginePart, InfoSource, ShutdownParties.Passages {
+public final class MasterPort implements EnginePart, InfoSource, NextMaster, ShutdownParties.Passages {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final OwnerLoop owner;
@@ -35,6 +36,7 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
     private final SetPassword password;
     private final Supplier<MasterRoute> directory;
     private final PassageLine line;
+    private final SpareLinks spares;
 
     /// All that are not an ordinary client yet, and not gone.
     private final Set<Passage> all = new LinkedHashSet<>();
@@ -62,6 +64,7 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
         this.password = password;
         this.directory = directory;
         this.line = new PassageLine(owner.nanos());
+        this.spares = new SpareLinks(owner);
     }
 
     OwnerLoop owner() {
@@ -74,6 +77,23 @@ public final class MasterPort implements EnginePart, InfoSource, ShutdownParties
 
     SetPassword password() {
         return password;
+    }
+
+    SpareLinks spares() {
+        return spares;
+    }
+
+    @Override
+    public void expect(String host, int port, int clients) {
+        // A plain connection is opened in no time.
+        if (owner.encryption().isOnLinks(Directives.TLS_REPLICATION)) {
+            owner.spareUpstream()
+                    .keep(
+                            host,
+                            port,
+                            settings.get(Directives.BIND_SOURCE_ADDRESS).isEmpty() ? 1 : 0);
+            spares.keep(host, port, clients + all.size());
+        }
     }
 
     /// The way to the master for one client, who may be given back.

@@ -29,6 +29,7 @@ public final class OwnerLoop {
     private final OwnerInbox inbox;
     private final byte[] scratch = new byte[READ_BYTES];
     private final SpareInput spareInput = new SpareInput();
+    private final SpareLinks spareUpstream = new SpareLinks(this);
     private final List<Unflushed> unflushed = new ArrayList<>();
     private @Nullable Throwable failure;
     private volatile boolean isStopping;
@@ -58,6 +59,10 @@ public final class OwnerLoop {
     /// A socket for a link to another node or to a Sentinel. One with TLS counts as connected behind its handshake.
     Channel newLink() {
         return encryption.ofLink(kind.client(), Directives.TLS_REPLICATION);
+    }
+
+    SpareLinks spareUpstream() {
+        return spareUpstream;
     }
 
     Channel newPlainLink() {

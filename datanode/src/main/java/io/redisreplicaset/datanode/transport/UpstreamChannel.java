@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,19 @@ final class UpstreamChannel implements UpstreamConnection, OwnerLoop.Unflushed {
     void open(String host, int port) {
         if (!isAbandoned) {
             HostResolver.resolve(host, port, owner.tasks(), this::connect, this::failed);
+        }
+    }
+
+    /// The same, on a connection that was opened ahead if there is one.
+    void open(String host, int port, SpareLinks spares) {
+        Handler handler = new Handler();
+        Optional<ChannelHandlerContext> spare = spares.take(host, port, handler);
+        if (spare.isPresent()) {
+            connecting = spare.get().channel();
+            SocketOptions.tune(spare.get().channel(), settings);
+            handler.channelActive(spare.get());
+        } else {
+            open(host, port);
         }
     }
 

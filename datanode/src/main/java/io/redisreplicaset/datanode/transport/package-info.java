@@ -28,6 +28,7 @@
 /// | [SourceNetwork] | opens links to the source of a set |
 /// | [UpstreamConnector], `UpstreamChannel` | opens links to upstreams; one of them |
 /// | [ReplicaFeed] | the way out to one replica |
+/// | `SpareLinks` | TLS connections to the next master, opened ahead of a switchover |
 /// | [PeerLinks], `PeerLink` | heartbeats to the other nodes of the set; one connection for them |
 /// | [TransferLinks], `TransferLink` | connections to servers that get keys by MIGRATE; one of them |
 /// | [SentinelLinks] | a Sentinel's connections to servers and to other Sentinels |

@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.engine;
 
-import io.redisreplicaset.datanode.acl.SetUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.Client;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;

@@ -1,13 +1,13 @@
 package io.redisreplicaset.datanode.login;
 
-import java.util.Map;
-import io.redisreplicaset.datanode.acl.SetUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.acl.SetUser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;

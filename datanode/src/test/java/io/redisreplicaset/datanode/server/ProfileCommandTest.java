@@ -1,10 +1,9 @@
 package io.redisreplicaset.datanode.server;
 
-import io.redisreplicaset.datanode.acl.SetUser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.config.ConfigException;

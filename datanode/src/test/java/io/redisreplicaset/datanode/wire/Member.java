@@ -63,7 +63,8 @@ final class Member implements AutoCloseable {
     /// One that the node takes for another node of its set.
     Wire peer() {
         Wire wire = new Wire(port());
-        assertThat(wire.say("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD)).isEqualTo("OK");
+        assertThat(wire.say("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD))
+                .isEqualTo("OK");
         return wire;
     }
 

@@ -120,6 +120,45 @@ final class SetTlsIT {
         }
     }
 
+    @Test
+    void a_switchover_that_was_expected_opens_no_connection() throws IOException {
+        Node from = start("required");
+        Node to = start("required");
+        join(from, to);
+
+        try (Wire client = connect("required", from.masterPort)) {
+            assertThat(client.say("INCR", "n")).isEqualTo("1");
+            long before = connectionsOf(to);
+            from.steer("EXPECT", SET, "127.0.0.1", to.port());
+            from.steer("EXPECT", SET, "127.0.0.1", to.port());
+            // One to replicate, and one for the client.
+            await(() -> connectionsOf(to) == before + 2);
+            from.steer("PAUSE", SET, "60000");
+            await(() ->
+                    to.steer("STATUS").number("offset") == from.steer("STATUS").number("offset"));
+            client.send("INCR", "n");
+
+            from.steer("FENCE", SET, "2", "test");
+            to.steer(
+                    "PROMOTE",
+                    SET,
+                    "2",
+                    "test",
+                    "1",
+                    to.steer("FENCE", SET, "2", "test").text("nodeId"));
+            from.steer("FOLLOW", SET, "2", "127.0.0.1", to.port());
+
+            assertThat(client.readText()).isEqualTo("2");
+            await(() -> from.steer("STATUS").text("synced").equals("1"));
+            assertThat(connectionsOf(to)).isEqualTo(before + 2);
+        }
+    }
+
+    private static long connectionsOf(Node node) {
+        return Long.parseLong(
+                node.control.say("INFO", "stats").replaceFirst("(?s).*total_connections_received:(\\d+).*", "$1"));
+    }
+
     @ParameterizedTest
     @CsvSource({"no, allowed", "allowed, preferred", "preferred, required"})
     void neighbours_replicate_hear_each_other_and_pass_clients_on(String ofMaster, String ofReplica)

@@ -45,14 +45,15 @@ final class SetUserIT {
         String ofClients = "GET a,SET a 1,KEYS *,EVAL return 0,MONITOR,SUBSCRIBE c,CONFIG GET *,ACL SETUSER u on,"
                 + "SLOWLOG GET,CLIENT KILL ID 1,SHUTDOWN,REPLICASET YIELD";
         String steering = "REPLICASET FENCE,REPLICASET PROMOTE,REPLICASET FOLLOW,REPLICASET PAUSE,REPLICASET PEERS,"
-                + "REPLICASET PROFILE,REPLICASET SOURCE,REPLICASET WATCH,BGSAVE";
+                + "REPLICASET EXPECT,REPLICASET PROFILE,REPLICASET SOURCE,REPLICASET WATCH,BGSAVE";
         String ofNodes = "PSYNC ? -1,REPLICASET HEARTBEAT,REPLICASET CLIENT,REPLICASET CARRY," + INTRODUCTION;
         try (MemberSet set = MemberSet.start(folder, 1, "--requirepass", CLIENTS);
                 Wire operator = set.node(0).coordinator();
                 Wire node = set.node(0).peer();
                 Wire backup = set.node(0).client()) {
             set.elect(1, 0);
-            assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD)).isEqualTo("OK");
+            assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
+                    .isEqualTo("OK");
 
             assertRefused(operator, ofClients, ofNodes, "SYNC");
             assertRefused(node, ofClients, steering);
@@ -78,12 +79,18 @@ final class SetUserIT {
             try (Wire forger = set.node(0).client();
                     Wire backup = set.node(0).client();
                     Wire writer = set.node(0).client()) {
-                assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD)).isEqualTo("OK");
+                assertThat(backup.say("AUTH", "replicaset:backup", NodeProcess.BACKUP_PASSWORD))
+                        .isEqualTo("OK");
                 backup.send("SYNC");
                 forger.send("PSYNC", "?", "-1").readBytes("+FULLRESYNC".length());
                 writer.send("SET", "key", "value");
                 for (Wire each : List.of(forger, backup)) {
-                    each.send("REPLCONF", "replicaset-ack", voter, "1", set.node(0).status("offset"));
+                    each.send(
+                            "REPLCONF",
+                            "replicaset-ack",
+                            voter,
+                            "1",
+                            set.node(0).status("offset"));
                 }
                 assertThat(writer.readText()).startsWith("-NOQUORUM");
             }

@@ -123,6 +123,10 @@ final class ActionRunner {
                 ask(follow.node(), NodeCommand.follow(runtime.setId(), follow));
                 yield SETTLING;
             }
+            case Action.Expect expect -> {
+                ask(expect.node(), NodeCommand.expect(runtime.setId(), expect));
+                yield SETTLING;
+            }
             case Action.Peers peers -> {
                 ask(peers.node(), NodeCommand.peers(runtime.setId(), peers));
                 yield SETTLING;
@@ -163,6 +167,7 @@ final class ActionRunner {
                     Action.Promote _,
                     Action.Follow _,
                     Action.Pause _,
+                    Action.Expect _,
                     Action.Peers _,
                     Action.Ask _,
                     Action.SaveRecord _,

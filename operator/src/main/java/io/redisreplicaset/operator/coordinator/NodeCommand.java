@@ -37,6 +37,16 @@ record NodeCommand(String name, long epoch, List<String> words) {
                         String.valueOf(follow.address().port())));
     }
 
+    static NodeCommand expect(String setId, Action.Expect expect) {
+        return of(
+                "EXPECT",
+                0,
+                List.of(
+                        setId,
+                        expect.master().host(),
+                        String.valueOf(expect.master().port())));
+    }
+
     static NodeCommand pause(String setId, Action.Pause pause) {
         return of("PAUSE", 0, List.of(setId, String.valueOf(pause.millis())));
     }

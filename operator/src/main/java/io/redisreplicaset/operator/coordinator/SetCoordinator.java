@@ -200,6 +200,7 @@ public final class SetCoordinator implements AutoCloseable {
                         Action.Promote _,
                         Action.Follow _,
                         Action.Pause _,
+                        Action.Expect _,
                         Action.Peers _,
                         Action.Ask _,
                         Action.Label _,

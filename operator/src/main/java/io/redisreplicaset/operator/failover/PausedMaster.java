@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.topology.Attempt;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.Deadlines;
 import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.ObservedNode;
 import io.redisreplicaset.operator.topology.TopologyPlanner;
 import io.redisreplicaset.operator.topology.Voter;
 import java.time.Duration;
@@ -84,8 +85,21 @@ final class PausedMaster {
     private FailoverStep lead(OpenAttempt open, Voter target, Instant until) {
         String doing = "leading new connections to " + target.name();
         List<Action> actions = new ArrayList<>(TopologyPlanner.leading(view, target.name()));
+        if (!actions.isEmpty()) {
+            actions.addAll(expecting(target));
+        }
         actions.add(new Action.WaitUntil(until, doing));
         return new FailoverStep(actions, open.memory(), OpenAttempt.phase(attempt), doing);
+    }
+
+    /// The other nodes use the proxies' time for their handshakes with the target.
+    private List<Action> expecting(Voter target) {
+        return view.observed().node(target.name()).flatMap(ObservedNode::address).stream()
+                .flatMap(address -> view.observed().nodes().stream()
+                        .filter(node -> !node.name().equals(target.name())
+                                && view.fresh(node).isPresent())
+                        .<Action>map(node -> new Action.Expect(node.name(), address)))
+                .toList();
     }
 
     /// Whether the ordinary failover would say so: it then has to judge what has become of the master.

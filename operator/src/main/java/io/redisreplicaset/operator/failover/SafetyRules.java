@@ -40,6 +40,7 @@ final class SafetyRules {
                 case Action.DeleteNode delete -> checkDeparture(view, delete, step);
                 case Action.Follow _,
                         Action.Pause _,
+                        Action.Expect _,
                         Action.Peers _,
                         Action.Ask _,
                         Action.Label _,

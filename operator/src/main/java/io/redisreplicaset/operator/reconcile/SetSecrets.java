@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.reconcile;
 
-import io.redisreplicaset.operator.node.SetUser;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -13,6 +12,7 @@ import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.OutsideAddress;
 import io.redisreplicaset.operator.desired.TlsSecret;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.node.SetUser;
 import io.redisreplicaset.operator.profile.Account;
 import io.redisreplicaset.operator.profile.Profile;
 import io.redisreplicaset.operator.profile.ProfileText;
@@ -184,7 +184,8 @@ final class SetSecrets implements ProfileStore {
 
     @Override
     public void store(Profile next) {
-        List<String> ofBackups = next.setPasswords().stream().map(SetUser.BACKUP::password).toList();
+        List<String> ofBackups =
+                next.setPasswords().stream().map(SetUser.BACKUP::password).toList();
         ofProfile = write(NodeSecret.ofProfile(set, ProfileText.of(next), ofBackups), ofProfile);
         profile = next;
     }

@@ -38,6 +38,10 @@ public sealed interface Action {
     /// Afterwards: the node has been told to replicate from `upstream`.
     record Follow(String node, long epoch, String upstream, Address address) implements Action {}
 
+    /// Afterwards: the node has been told who is about to be master, and opens its TLS connections there ahead. Nothing
+    /// depends on it but the length of the pause.
+    record Expect(String node, Address master) implements Action {}
+
     /// Afterwards: the master holds its writes, for at most `millis`; 0 lets them go on.
     record Pause(String node, long millis) implements Action {}
 

@@ -1,10 +1,10 @@
 package io.redisreplicaset.operator.transfer;
 
-import io.redisreplicaset.operator.node.SetUser;
 import io.redisreplicaset.operator.backup.Receipt;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.node.NodeConnection;
 import io.redisreplicaset.operator.node.RespReply;
+import io.redisreplicaset.operator.node.SetUser;
 import io.redisreplicaset.operator.node.StatusMap;
 import io.redisreplicaset.operator.topology.Address;
 import io.redisreplicaset.operator.topology.Position;

@@ -79,7 +79,11 @@ public final class TransferCommand {
         @Option(names = "--master", required = true, paramLabel = "HOST:PORT", description = "Says what it must hold.")
         private String master = "";
 
-        @Option(names = "--password-file", required = true, paramLabel = "FILE", description = "Those of the user replicaset:backup, one a line.")
+        @Option(
+                names = "--password-file",
+                required = true,
+                paramLabel = "FILE",
+                description = "Those of the user replicaset:backup, one a line.")
         private Path passwordFile = Path.of("");
 
         @Option(names = "--tls", paramLabel = "FOLDER", description = "Has tls.crt, tls.key and ca.crt of the nodes.")

@@ -1,9 +1,9 @@
 package io.redisreplicaset.operator.app;
 
-import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -72,9 +72,13 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
 
     /// @param items none for all keys
     private static void mount(Secret secret, List<KeyToPath> items, Path place) throws IOException {
-        List<KeyToPath> all = secret.getData().keySet().stream().map(key -> new KeyToPath(key, null, key)).toList();
+        List<KeyToPath> all = secret.getData().keySet().stream()
+                .map(key -> new KeyToPath(key, null, key))
+                .toList();
         for (KeyToPath item : items.isEmpty() ? all : items) {
-            Files.write(place.resolve(item.getPath()), Base64.getDecoder().decode(secret.getData().get(item.getKey())));
+            Files.write(
+                    place.resolve(item.getPath()),
+                    Base64.getDecoder().decode(secret.getData().get(item.getKey())));
         }
     }
 

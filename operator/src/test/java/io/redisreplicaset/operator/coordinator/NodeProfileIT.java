@@ -33,7 +33,8 @@ final class NodeProfileIT {
                     config proto-max-bulk-len 2mb
                     config client-output-buffer-limit pubsub 3 2 1
                     config appendfsync no""")).isEqualTo("0");
-            assertThat(NodeTalk.ask(node.port(), get)).contains("hz 20", "2097152", "pubsub 3 2 1", "appendfsync always");
+            assertThat(NodeTalk.ask(node.port(), get))
+                    .contains("hz 20", "2097152", "pubsub 3 2 1", "appendfsync always");
             assertThat(send(open, "KEEP", 5, "")).isEqualTo("5");
             assertThat(NodeTalk.ask(node.port(), get)).isEqualTo(atFirst);
 

@@ -54,12 +54,16 @@ final class PausedMasterTest {
     }
 
     @Test
-    void new_connections_are_led_to_the_target_before_a_write_is_held() {
+    void new_connections_are_led_to_the_target_and_the_nodes_expect_it_before_a_write_is_held() {
         SetSketch set = pausing().clientsLedTo("cache-0", Duration.ofHours(1));
 
         StepUnderTest step = StepUnderTest.of(set);
 
-        assertThat(step.deeds()).containsExactly(new Action.LeadClients("cache-2", 2));
+        assertThat(step.deeds())
+                .containsExactly(
+                        new Action.LeadClients("cache-2", 2),
+                        new Action.Expect("cache-0", SetSketch.address(2)),
+                        new Action.Expect("cache-1", SetSketch.address(2)));
         assertThat(step.step().phase()).isEqualTo(Phase.SWITCHING_OVER);
     }
 

@@ -57,6 +57,7 @@ record StepUnderTest(FailoverStep step) {
                             Action.Promote _,
                             Action.Follow _,
                             Action.Pause _,
+                            Action.Expect _,
                             Action.Peers _,
                             Action.Ask _,
                             Action.Label _,

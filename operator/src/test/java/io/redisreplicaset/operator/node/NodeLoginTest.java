@@ -47,7 +47,8 @@ final class NodeLoginTest {
 
     @Test
     void the_password_of_backups_is_derived_as_a_node_does_it() {
-        assertThat(SetUser.BACKUP.password(PASSWORD)).isEqualTo("b2290516218c7a8f7374f08c90e3eee9e9d8b9cf15bfa6fabf9303041c9dde0e");
+        assertThat(SetUser.BACKUP.password(PASSWORD))
+                .isEqualTo("b2290516218c7a8f7374f08c90e3eee9e9d8b9cf15bfa6fabf9303041c9dde0e");
     }
 
     @Test

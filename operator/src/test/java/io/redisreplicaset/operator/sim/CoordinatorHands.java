@@ -26,7 +26,8 @@ final class CoordinatorHands {
 
     /// Begins an action, a moment after it was decided.
     void take(Action action) {
-        if (underWay.add(action)) {
+        // Simulated links have no handshake to do ahead.
+        if (!(action instanceof Action.Expect) && underWay.add(action)) {
             sim.time().after(sim.handNanos(), () -> owner.turn(incarnation, () -> begin(action)));
         }
     }
@@ -55,7 +56,7 @@ final class CoordinatorHands {
                 underWay.remove(action);
                 sim.emitted(owner, reason, message);
             }
-            case Action.WaitUntil _ -> throw new IllegalStateException("nobody carries out a wait");
+            case Action.WaitUntil _, Action.Expect _ -> throw new IllegalStateException("nobody carries out " + action);
         }
     }
 

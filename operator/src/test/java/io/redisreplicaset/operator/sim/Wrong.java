@@ -138,6 +138,7 @@ enum Wrong implements Mutation {
                 case Action.Fence _,
                         Action.Follow _,
                         Action.Pause _,
+                        Action.Expect _,
                         Action.Peers _,
                         Action.Ask _,
                         Action.Label _,

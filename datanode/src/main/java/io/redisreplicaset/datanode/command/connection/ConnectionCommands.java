@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.command.connection;
 
-import io.redisreplicaset.datanode.acl.SetUser;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FRAMES_HISTORY;
@@ -13,6 +12,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.TELLS_HEALTH;
 import static io.redisreplicaset.datanode.command.CommandFlag.TRANSACTION;
 
 import io.redisreplicaset.datanode.acl.RuleText;
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.CommandTable;
@@ -130,7 +130,9 @@ public final class ConnectionCommands {
 
     private static void authenticate(Invocation in, String name, byte[] password) {
         Optional<SetUser> ofTheSet = SetUser.named(name).filter(named -> isPasswordOf(named, in, password));
-        User user = ofTheSet.isPresent() ? ofTheSet.get().user() : in.node().access().users().admit(name, password);
+        User user = ofTheSet.isPresent()
+                ? ofTheSet.get().user()
+                : in.node().access().users().admit(name, password);
         if (user == null) {
             in.node().access().noteFailedLogin(in, name);
             throw new ErrorReply("WRONGPASS invalid username-password pair or user is disabled.");

@@ -35,7 +35,8 @@ final class SetLogin {
             throw new ErrorReply("ERR AUTH replicaset HELLO-1: wanted a nonce of 32 hex digits, got another word");
         }
         Connection connection = in.client().connection();
-        LoginChallenge challenge = password.challenge(SetUser.named(in.text(1)).orElseThrow(), connection.localAddress(), nonce);
+        LoginChallenge challenge =
+                password.challenge(SetUser.named(in.text(1)).orElseThrow(), connection.localAddress(), nonce);
         in.client().challenge(challenge);
         in.reply().simple(challenge.reply());
     }

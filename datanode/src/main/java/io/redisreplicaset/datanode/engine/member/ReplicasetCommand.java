@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
 
 import io.redisreplicaset.datanode.acl.SetUser;
+import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.MembershipControl;
@@ -97,6 +98,7 @@ final class ReplicasetCommand implements MembershipControl {
             }
             case "promote" -> promote(commands, in);
             case "follow" -> follow(commands, in);
+            case "expect" -> expect(commands, in);
             case "pause" -> {
                 require(in, 4, 4);
                 machine.settle(commands.pause(in.text(2), in.whole(3), nowNanos));
@@ -209,6 +211,16 @@ final class ReplicasetCommand implements MembershipControl {
         answerWhenRemembered(in, "This node follows as told but acks nothing yet", Optional::empty);
     }
 
+    private void expect(CoordinatorCommands commands, Invocation in) {
+        require(in, 5, 5);
+        machine.settle(commands.expect(in.text(2)));
+        long clients = machine.membership().isOrWasMaster()
+                ? in.node().clients().all().stream().filter(Client::isOrdinary).count()
+                : 0;
+        machine.ports().nextMaster().expect(in.text(3), port(in, 4), (int) clients);
+        machine.writeStatus(in.reply());
+    }
+
     /// Answers with the status as soon as all that the node must remember is on disk, or with the disk's refusal.
     ///
     /// @param thoughRefused what is true then, as the beginning of that answer
@@ -269,6 +281,8 @@ final class ReplicasetCommand implements MembershipControl {
                 "    Become the master of the epoch that was promised.",
                 "FOLLOW <setId> <epoch> <host> <port>",
                 "    Become a replica of that address.",
+                "EXPECT <setId> <host> <port>",
+                "    That node may be master in a moment: open TLS connections to it ahead.",
                 "PAUSE <setId> <millis>",
                 "    Hold writes for at most that long; 0 lets them go on, also where a promise came to nothing.",
                 "PEERS <setId> [<name> <host> <port> ...]",

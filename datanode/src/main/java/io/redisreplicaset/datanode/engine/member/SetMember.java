@@ -41,6 +41,7 @@ public final class SetMember implements DataGate, EnginePart, InfoSource, Shutdo
             MemberDisk disk,
             MemberReplication replication,
             Heartbeats heartbeats,
+            NextMaster nextMaster,
             ClientService clients,
             Saves saves) {}
 

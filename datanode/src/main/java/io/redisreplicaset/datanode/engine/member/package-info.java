@@ -7,6 +7,7 @@
 /// | [MemberMachine] | holds the membership's state machine, and carries out its effects |
 /// | [MemberHistory] | what replication asks and tells the membership |
 /// | [MemberPeers], [Heartbeats] | the other nodes of the set, and the connections to them |
+/// | [NextMaster] | what is done ahead of a planned switchover |
 /// | [ReplicasetCommand] | REPLICASET and its subcommands |
 /// | [PromiseAnswer] | an answer that waits for the disk |
 /// | [MetaWriter], [MetaStore] | `node.meta`: when it is written, and where |

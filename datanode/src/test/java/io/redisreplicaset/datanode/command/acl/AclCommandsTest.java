@@ -1,9 +1,8 @@
 package io.redisreplicaset.datanode.command.acl;
 
-import io.redisreplicaset.datanode.acl.SetUser;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.redisreplicaset.datanode.acl.User;
+import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;

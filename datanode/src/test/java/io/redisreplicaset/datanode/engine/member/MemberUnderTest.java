@@ -45,7 +45,8 @@ final class MemberUnderTest {
         MembershipConfig config = new MembershipConfig("set-1", "cache-0", false, false, false, 2 * SECOND, 2 * SECOND);
         member = new SetMember(engine.core, config, new SetPassword("between-nodes", new Random(1)));
         var memory = new SetMember.MemberDisk(this::store, disk, Runnable::run);
-        member.connect(new SetMember.Ports(memory, replication, _ -> {}, new ClientsUnderTest(), new SavesUnderTest()));
+        member.connect(new SetMember.Ports(
+                memory, replication, _ -> {}, (_, _, _) -> {}, new ClientsUnderTest(), new SavesUnderTest()));
         engine.surroundings.isMember = true;
         engine.surroundings.replicaset = member.control()::run;
         if (isLoaded) {

@@ -1,0 +1,125 @@
+package io.redisreplicaset.datanode.transport;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// TLS connections to the node that is about to be master, opened while writes still flow: their handshakes would be
+/// the larger part of a switchover's pause. Nothing is said on one until it is taken, and whoever finds none opens a
+/// connection of its own. Owned by the loop's thread.
+final class SpareLinks {
+    /// They hold places of `maxclients` at the other node, and take its processor.
+    private static final int MOST = 16;
+
+    /// No switchover lasts longer.
+    private static final long LIFE_SECONDS = 10;
+
+    private final OwnerLoop owner;
+    private final List<Spare> spares = new ArrayList<>();
+
+    SpareLinks(OwnerLoop owner) {
+        this.owner = owner;
+    }
+
+    /// Has so many lead there, and none elsewhere.
+    void keep(String host, int port, int count) {
+        List.copyOf(spares).stream().filter(spare -> !spare.leadsTo(host, port)).forEach(Spare::giveUp);
+        for (int lacking = Math.min(count, MOST) - spares.size(); lacking > 0; lacking--) {
+            Spare spare = new Spare(host, port);
+            spares.add(spare);
+            HostResolver.resolve(host, port, owner.tasks(), spare::connect, _ -> spare.giveUp());
+        }
+    }
+
+    /// Hands over one whose handshake is done.
+    ///
+    /// @param handler gets all that comes from now on, and no `channelActive`
+    /// @return the handler's context
+    Optional<ChannelHandlerContext> take(String host, int port, ChannelInboundHandlerAdapter handler) {
+        for (Spare spare : List.copyOf(spares)) {
+            Channel channel = spare.channel;
+            if (channel != null && spare.isReady && channel.isActive() && spare.leadsTo(host, port)) {
+                spares.remove(spare);
+                return Optional.of(
+                        channel.pipeline().replace(spare, null, handler).context(handler));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private final class Spare extends ChannelInboundHandlerAdapter {
+        private final String host;
+        private final int port;
+        private @Nullable Channel channel;
+        private boolean isReady;
+
+        Spare(String host, int port) {
+            this.host = host;
+            this.port = port;
+        }
+
+        boolean leadsTo(String wantedHost, int wantedPort) {
+            return host.equals(wantedHost) && port == wantedPort;
+        }
+
+        void connect(InetSocketAddress target) {
+            if (!spares.contains(this)) {
+                return;
+            }
+            ChannelFuture opening = new Bootstrap()
+                    .group(owner.eventLoop())
+                    .channelFactory(
+                            () -> owner.encryption().ofPassage(owner.kind().client()))
+                    .option(ChannelOption.TCP_NODELAY, true)
+                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                    .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(OwnerLoop.READ_BYTES))
+                    .handler(this)
+                    .connect(target);
+            channel = opening.channel();
+            ChannelActions.onFailure(opening, this::giveUp);
+            Future<?> _ = owner.eventLoop().schedule(this::giveUp, LIFE_SECONDS, TimeUnit.SECONDS);
+        }
+
+        /// Does nothing to one that was taken.
+        void giveUp() {
+            if (spares.remove(this) && channel != null) {
+                ChannelActions.close(channel);
+            }
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext ctx) {
+            isReady = true;
+        }
+
+        /// What a node says unasked is a refusal.
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            ReferenceCountUtil.release(message);
+            giveUp();
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            giveUp();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            giveUp();
+        }
+    }
+}
