@@ -22,7 +22,7 @@ public enum SetUser {
     /// Takes a snapshot, and has no vote.
     BACKUP("replicaset:backup", Set.of("replicaset", "replconf", "sync"), Set.of("status"));
 
-    private static final Set<String> OF_ANY_CONNECTION = Set.of("auth", "hello", "ping", "quit", "reset");
+    private static final Set<String> OF_ANY_CONNECTION = Set.of("acl|whoami", "auth", "hello", "ping", "quit", "reset");
 
     private final Set<String> commands;
     private final Set<String> subcommands;

@@ -57,7 +57,7 @@ final class InstallIT {
                         "crds: {keep: false}",
                         "{page: {enabled: true}, dashboard: {enabled: true}}",
                         "{podMonitor: {enabled: true}, prometheusRule: {enabled: true}}",
-                        "{podMonitor: {enabled: true, interval: 1m, labels: {a: b}}, watchNamespaces: [market, bank]}",
+                        "{podMonitor: {enabled: true, labels: {a: b}}, rbac: {scope: namespace}, watchNamespaces: [bank]}",
                         "prometheusRule: {enabled: true, labels: {a: b}, runbookUrl: 'https://wiki.example.com/rrs'}",
                         "{nodeSelector: {a: b}, tolerations: [{operator: Exists}], priorityClassName: system-cluster-critical}",
                         "{imagePullSecrets: [{name: s}], podLabels: {a: b}, podAnnotations: {c: d}}")
