@@ -16,7 +16,6 @@ import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
 import io.redisreplicaset.operator.topology.Plan;
 import io.redisreplicaset.operator.topology.SetRecord;
-import io.redisreplicaset.operator.topology.SwitchoverTargets;
 import io.redisreplicaset.operator.topology.TopologyPlanner;
 import io.redisreplicaset.operator.topology.Voter;
 import io.redisreplicaset.operator.topology.VoterGroup;
@@ -100,9 +99,11 @@ final class AtRest {
             // An update may be what brings back the node that is waited for.
             actions.addAll(TopologyPlanner.update(view, master).actions());
         }
-        memory.backOffUntil()
-                .filter(until -> !wishes.isEmpty() && until.isAfter(view.now()))
-                .ifPresent(until -> actions.add(new Action.WaitUntil(until, "waiting after a failed attempt")));
+        wishes.stream()
+                .flatMap(wish -> memory.missed().waitOf(wish, view).or(memory::backOffUntil).stream())
+                .filter(view.now()::isBefore)
+                .distinct()
+                .forEach(until -> actions.add(new Action.WaitUntil(until, "waiting after a failed attempt")));
         if (view.record().updatingTo().isPresent() || record.unfinished().isPresent()) {
             actions.add(new Action.WaitUntil(view.now().plus(Deadlines.STABLE), "waiting for nodes to be stable"));
         }
@@ -167,7 +168,11 @@ final class AtRest {
         Optional<Voter> master = record.master().map(MasterRecord::node);
         return switch (kindOf(wish)) {
             case SWITCHOVER, VOTERS ->
-                new Election(view, kindOf(wish), master, Optional.empty(), true).lackingPromises(_ -> true);
+                new Election(view, kindOf(wish), master, Optional.empty(), true)
+                        .lackingPromises(_ -> true)
+                        .or(() -> memory.missed()
+                                .waitOf(wish, view)
+                                .map(_ -> memory.missed().words()));
             case FAILOVER, BOOTSTRAP ->
                 new Election(view, FailoverKind.FAILOVER, master, Optional.empty(), true).forecast()
                                 instanceof ElectionResult.Lacking(String lacking, boolean _)
@@ -203,10 +208,9 @@ final class AtRest {
                         0);
                 yield begin(draft, isElection ? List.of(Action.emit(Reason.FAILOVER_STARTED, reason)) : List.of());
             }
-            case Wish.Switchover(Optional<String> name, String reason) -> {
-                Voter target = name.flatMap(wanted -> record.config().named(wanted))
-                        .or(() -> SwitchoverTargets.best(view))
-                        .orElseThrow();
+            case Wish.Switchover switchover -> {
+                Voter target = memory.missed().targetOf(switchover, view);
+                String reason = switchover.reason();
                 Draft draft = new Draft(
                         FailoverKind.SWITCHOVER,
                         FailoverStage.PAUSING,

@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.Deadlines;
 import io.redisreplicaset.operator.topology.MasterRecord;
 import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.Voter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.Set;
 /// @param lostDisks see [LostDisks]
 /// @param failures failed attempts in a row
 /// @param backOffUntil no new attempt is begun before
+/// @param missed switchovers that were given up before anybody was fenced; they are not among the failures
 public record CoordinatorMemory(
         String coordinator,
         Instant watchingSince,
@@ -31,9 +33,8 @@ public record CoordinatorMemory(
         Optional<SeenMaster> unsettled,
         Set<String> lostDisks,
         int failures,
-        Optional<Instant> backOffUntil) {
-    private static final int MAX_DOUBLINGS = 10;
-
+        Optional<Instant> backOffUntil,
+        MissedSwitchovers missed) {
     /// A mastership, and since when this coordinator has known of it.
     ///
     /// @param heardAt when the master last answered as one
@@ -48,7 +49,15 @@ public record CoordinatorMemory(
 
     public static CoordinatorMemory fresh(String coordinator, Instant now) {
         return new CoordinatorMemory(
-                coordinator, now, Optional.empty(), Optional.empty(), Optional.empty(), Set.of(), 0, Optional.empty());
+                coordinator,
+                now,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                0,
+                Optional.empty(),
+                MissedSwitchovers.NONE);
     }
 
     CoordinatorMemory seeing(SetRecord record, Instant now) {
@@ -65,7 +74,7 @@ public record CoordinatorMemory(
                         .filter(before -> before.epoch() == epoch)
                         .orElseGet(() -> new SeenMaster(epoch, now)));
         return new CoordinatorMemory(
-                coordinator, watchingSince, seenMaster, seen, waiting, lostDisks, failures, backOffUntil);
+                coordinator, watchingSince, seenMaster, seen, waiting, lostDisks, failures, backOffUntil, missed);
     }
 
     /// The same, where the master has answered.
@@ -74,17 +83,16 @@ public record CoordinatorMemory(
                 ? master
                 : master.map(seen -> new SeenMaster(seen.epoch(), seen.since(), view.now()));
         return new CoordinatorMemory(
-                coordinator, watchingSince, heard, attempt, unsettled, lostDisks, failures, backOffUntil);
+                coordinator, watchingSince, heard, attempt, unsettled, lostDisks, failures, backOffUntil, missed);
     }
 
     CoordinatorMemory missing(Set<String> disks) {
         return new CoordinatorMemory(
-                coordinator, watchingSince, master, attempt, unsettled, disks, failures, backOffUntil);
+                coordinator, watchingSince, master, attempt, unsettled, disks, failures, backOffUntil, missed);
     }
 
     CoordinatorMemory afterFailure(Instant now) {
-        Duration wait = Deadlines.BACKOFF.multipliedBy(1L << Math.min(failures, MAX_DOUBLINGS));
-        Duration bounded = wait.compareTo(Deadlines.BACKOFF_MAX) > 0 ? Deadlines.BACKOFF_MAX : wait;
+        Duration wait = Deadlines.doubled(Deadlines.BACKOFF, failures, Deadlines.BACKOFF_MAX);
         return new CoordinatorMemory(
                 coordinator,
                 watchingSince,
@@ -93,12 +101,34 @@ public record CoordinatorMemory(
                 unsettled,
                 lostDisks,
                 failures + 1,
-                Optional.of(now.plus(bounded)));
+                Optional.of(now.plus(wait)),
+                missed);
+    }
+
+    CoordinatorMemory afterMiss(Voter target, Instant now) {
+        return new CoordinatorMemory(
+                coordinator,
+                watchingSince,
+                master,
+                attempt,
+                unsettled,
+                lostDisks,
+                failures,
+                backOffUntil,
+                missed.and(target, now));
     }
 
     CoordinatorMemory afterSuccess() {
         return new CoordinatorMemory(
-                coordinator, watchingSince, master, attempt, unsettled, lostDisks, 0, Optional.empty());
+                coordinator,
+                watchingSince,
+                master,
+                attempt,
+                unsettled,
+                lostDisks,
+                0,
+                Optional.empty(),
+                MissedSwitchovers.NONE);
     }
 
     /// When it first saw that voters wait for the marker that they wait for now.

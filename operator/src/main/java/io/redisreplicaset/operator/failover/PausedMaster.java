@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.Deadlines;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
+import io.redisreplicaset.operator.topology.SwitchoverTargets;
 import io.redisreplicaset.operator.topology.TopologyPlanner;
 import io.redisreplicaset.operator.topology.Voter;
 import java.time.Duration;
@@ -16,8 +17,11 @@ import java.util.Optional;
 
 /// The three steps that a planned switchover has before its fencing: new connections are led to the target, the master
 /// holds its writes, and the target catches up. If the offsets do not meet in time the writes go on where they were:
-/// none was lost and none refused.
+/// none was lost and none refused. None of the steps is taken while the target is far behind.
 final class PausedMaster {
+    /// A replica applies so much in milliseconds.
+    private static final long CLOSE_BYTES = 1 << 20;
+
     private final ClusterView view;
     private final Attempt attempt;
 
@@ -35,7 +39,7 @@ final class PausedMaster {
         }
         if (!deadline.isAfter(view.now())) {
             FailoverStep end = open.giveUp(
-                    target.name() + " did not catch up in time", open.memory().afterFailure(view.now()));
+                    target.name() + " did not catch up in time", open.memory().afterMiss(target, view.now()));
             List<Action> actions = new ArrayList<>(end.actions());
             actions.add(new Action.Pause(name, 0));
             return new FailoverStep(actions, end.memory(), end.phase(), end.phaseReason());
@@ -44,6 +48,10 @@ final class PausedMaster {
         if (master.isEmpty()) {
             // One answer that comes late ends nothing: its writes may be held already.
             return open.waitingShortly(List.of(new Action.Ask(name)), "waiting for " + name + " to answer");
+        }
+        if (!master.get().writes().paused() && !SwitchoverTargets.isUrgent(view) && !isClose(target, master.get())) {
+            return open.waitingShortly(
+                    List.of(new Action.Ask(target.name())), "waiting for " + target.name() + " to come close");
         }
         Optional<Instant> isLed = clientsAreLedAt(target);
         if (!master.get().writes().paused()
@@ -68,6 +76,15 @@ final class PausedMaster {
                 : open.waitingShortly(
                         List.of(new Action.Ask(name), new Action.Ask(target.name())),
                         "waiting for " + target.name() + " to hold everything");
+    }
+
+    /// Whether holding the writes for it would be short. Only the target is asked meanwhile, and the master a few times
+    /// a detection timeout as always: a target that reaches the master's last answer is behind by no more than the
+    /// age of that answer, however much is written.
+    private boolean isClose(Voter target, NodeStatus master) {
+        return view.fresh(target)
+                .filter(status -> master.history().offset() - status.history().offset() <= CLOSE_BYTES)
+                .isPresent();
     }
 
     /// When the proxies lead new connections to the target, or are not waited for any longer. Empty where clients

@@ -24,6 +24,7 @@
 ///
 /// - [FailoverMachine]: the entrance. [FailoverStep]: one decision. [CoordinatorMemory]: what is kept between two.
 /// - [AtRest], [OpenAttempt], [PausedMaster], [Completion], [Adoption], [Hibernation]: one state each.
+/// - [MissedSwitchovers]: who is tried after a target that did not catch up, and when.
 /// - [MasterHealth]: who is dead. [Election], [ElectionRule], [CandidateOrder]: who is next. [ElectionResult]: how an
 ///   election stands.
 /// - [FirstStart]: an election without voters. [LatestMarker]: who votes where the record was lost. [LostDisks]: when a

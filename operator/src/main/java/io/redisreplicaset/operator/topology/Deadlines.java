@@ -45,5 +45,19 @@ public final class Deadlines {
 
     public static final Duration BACKOFF_MAX = Duration.ofSeconds(8);
 
+    /// The first wait of a switchover that is in no hurry, for a target that did not catch up; it doubles up to
+    /// [#SWITCHOVER_BACKOFF_MAX].
+    public static final Duration SWITCHOVER_BACKOFF = Duration.ofSeconds(10);
+
+    public static final Duration SWITCHOVER_BACKOFF_MAX = Duration.ofMinutes(5);
+
+    private static final int MAX_DOUBLINGS = 10;
+
     private Deadlines() {}
+
+    /// A wait that was doubled so many times, up to its bound.
+    public static Duration doubled(Duration first, int times, Duration bound) {
+        Duration wait = first.multipliedBy(1L << Math.min(times, MAX_DOUBLINGS));
+        return wait.compareTo(bound) > 0 ? bound : wait;
+    }
 }

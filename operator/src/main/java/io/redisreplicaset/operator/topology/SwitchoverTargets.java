@@ -6,6 +6,8 @@ import java.util.Optional;
 
 /// Which nodes could take over from a living master in a planned way.
 public final class SwitchoverTargets {
+    private static final Comparator<Voter> INDIFFERENT = (_, _) -> 0;
+
     private SwitchoverTargets() {}
 
     /// Voters that are synced, intact, may be promoted, stay, answer, and can write the promise that it takes.
@@ -32,9 +34,16 @@ public final class SwitchoverTargets {
     /// apply all that came, one whose host stays, one of the current revision, then by priority, then one that has
     /// run for a while, then the lowest ordinal. Offsets do not matter: the switchover waits until they meet.
     public static Optional<Voter> best(ClusterView view) {
+        return best(view, INDIFFERENT);
+    }
+
+    /// The same, with one more order. It comes after host and revision, by which the planner has judged that a
+    /// switchover is worth it; but before them where any target is better than none.
+    public static Optional<Voter> best(ClusterView view, Comparator<Voter> preference) {
         return all(view).stream()
                 .min(Comparator.comparing((Voter voter) ->
                                 !view.fresh(voter).orElseThrow().hasHealthyDisk())
+                        .thenComparing(isUrgent(view) ? preference : INDIFFERENT)
                         .thenComparing(voter -> view.fresh(voter).orElseThrow().hasFailedToApply())
                         .thenComparing(voter -> view.observed().hosts().isLeaving(voter.name()))
                         .thenComparing(voter -> !view.observed()
@@ -42,10 +51,23 @@ public final class SwitchoverTargets {
                                 .orElseThrow()
                                 .revision()
                                 .equals(view.intent().revision()))
+                        .thenComparing(preference)
                         .thenComparingInt(
                                 voter -> view.fresh(voter).orElseThrow().priority())
                         .thenComparing(voter -> !isWarm(view, voter))
                         .thenComparingInt(voter -> SetIntent.ordinalOf(voter.name())));
+    }
+
+    /// The master is about to end, or refuses all writes: holding them costs less than waiting.
+    public static boolean isUrgent(ClusterView view) {
+        return view.record()
+                .master()
+                .flatMap(master -> view.observed().disk(master.node()))
+                .filter(node -> node.deleting()
+                        || view.fresh(node)
+                                .filter(status -> status.shuttingDown() || !status.hasHealthyDisk())
+                                .isPresent())
+                .isPresent();
     }
 
     /// In the first seconds a process is slow, and clients would feel it.

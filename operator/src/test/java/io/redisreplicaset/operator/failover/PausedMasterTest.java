@@ -121,7 +121,7 @@ final class PausedMasterTest {
         assertThat(step.all(Action.Pause.class)).containsExactly(new Action.Pause("cache-0", 0));
         assertThat(step.requireSaved().attempt()).isEmpty();
         assertThat(step.events()).containsExactly(Reason.SWITCHOVER_FAILED);
-        assertThat(step.step().memory().isBackingOff(set.now)).isTrue();
+        assertThat(step.step().memory().missed().byTarget()).containsOnlyKeys("cache-2");
     }
 
     @Test

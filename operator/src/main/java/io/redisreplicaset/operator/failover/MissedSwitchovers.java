@@ -1,0 +1,81 @@
+package io.redisreplicaset.operator.failover;
+
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.SwitchoverTargets;
+import io.redisreplicaset.operator.topology.Voter;
+import io.redisreplicaset.operator.topology.Wish;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The targets that did not catch up since the last change of epoch, and so who is tried next, and when.
+///
+/// Each miss may have held the clients' writes for seconds, and a cordon asks again for as long as it lasts. So the
+/// targets take turns, and each waits longer after each miss. A failover knows nothing of these waits.
+///
+/// @param byTarget by the node's name
+public record MissedSwitchovers(Map<String, Miss> byTarget) {
+    static final MissedSwitchovers NONE = new MissedSwitchovers(Map.of());
+
+    /// @param at when the last one was given up
+    public record Miss(int count, Instant at) {}
+
+    public MissedSwitchovers {
+        byTarget = Map.copyOf(byTarget);
+    }
+
+    MissedSwitchovers and(Voter target, Instant now) {
+        Map<String, Miss> more = new HashMap<>(byTarget);
+        more.put(target.name(), new Miss(of(target).map(Miss::count).orElse(0) + 1, now));
+        return new MissedSwitchovers(more);
+    }
+
+    Voter targetOf(Wish.Switchover wish, ClusterView view) {
+        Comparator<Voter> lastMissedLast =
+                Comparator.comparing(voter -> of(voter).map(Miss::at).orElse(Instant.MIN));
+        return wish.target()
+                .flatMap(view.record().config()::named)
+                .or(() -> SwitchoverTargets.best(view, lastMissedLast))
+                .orElseThrow();
+    }
+
+    /// Until when the wish has to wait; empty where it does not.
+    Optional<Instant> waitOf(Wish wish, ClusterView view) {
+        if (byTarget.isEmpty() || !(wish instanceof Wish.Switchover switchover)) {
+            return Optional.empty();
+        }
+        boolean isPressing = switchover.target().isPresent() || SwitchoverTargets.isUrgent(view);
+        // Whoever is next: the writes that were held get their turn first.
+        Instant breather = last().getValue().at().plus(Deadlines.BACKOFF);
+        Instant due = of(targetOf(switchover, view))
+                .map(miss -> miss.at().plus(waitAfter(miss, isPressing)))
+                .filter(breather::isBefore)
+                .orElse(breather);
+        return Optional.of(due).filter(view.now()::isBefore);
+    }
+
+    /// Why a wish waits, for the status.
+    String words() {
+        return last().getKey() + " did not catch up the last time";
+    }
+
+    private Map.Entry<String, Miss> last() {
+        return byTarget.entrySet().stream()
+                .max(Comparator.comparing(entry -> entry.getValue().at()))
+                .orElseThrow();
+    }
+
+    private static Duration waitAfter(Miss miss, boolean isPressing) {
+        return isPressing
+                ? Deadlines.doubled(Deadlines.BACKOFF, miss.count() - 1, Deadlines.BACKOFF_MAX)
+                : Deadlines.doubled(Deadlines.SWITCHOVER_BACKOFF, miss.count() - 1, Deadlines.SWITCHOVER_BACKOFF_MAX);
+    }
+
+    private Optional<Miss> of(Voter target) {
+        return Optional.ofNullable(byTarget.get(target.name()));
+    }
+}

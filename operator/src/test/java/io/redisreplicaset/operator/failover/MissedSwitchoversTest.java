@@ -1,0 +1,143 @@
+package io.redisreplicaset.operator.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.FailoverKind;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.Hosts;
+import io.redisreplicaset.operator.topology.NodeSketch;
+import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.SetSketch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The master's host is cordoned, and the replicas that are tried do not catch up.
+final class MissedSwitchoversTest {
+    private final SetSketch set = SetSketch.running(3);
+    private CoordinatorMemory memory = StepUnderTest.watching(set);
+
+    private void cordon(String... nodes) {
+        set.hosts = new Hosts(Map.of(), Stream.of(nodes).collect(Collectors.toMap(node -> node, _ -> "cordoned")));
+    }
+
+    private StepUnderTest step() {
+        StepUnderTest step = StepUnderTest.of(set, memory);
+        memory = step.step().memory();
+        step.saved().ifPresent(saved -> set.record = saved);
+        return step;
+    }
+
+    private void pass(Duration time) {
+        set.later(time);
+        for (int i = 0; i < 3; i++) {
+            set.node(i).askedAt = set.now;
+        }
+    }
+
+    /// Lets the next switchover begin, however long that takes, and run out of time.
+    private String miss() {
+        for (StepUnderTest step = step(); step.saved().isEmpty(); step = step()) {
+            pass(Duration.between(set.now, step.wakesAt()));
+        }
+        String target =
+                set.record.attempt().orElseThrow().target().orElseThrow().name();
+        pass(Deadlines.SWITCHOVER);
+        assertThat(step().events()).containsExactly(Reason.SWITCHOVER_FAILED);
+        return target;
+    }
+
+    @Test
+    void the_targets_take_turns() {
+        cordon("cache-0");
+
+        assertThat(List.of(miss(), miss(), miss(), miss())).containsExactly("cache-1", "cache-2", "cache-1", "cache-2");
+    }
+
+    @Test
+    void the_only_target_is_tried_ever_more_seldom() {
+        cordon("cache-0", "cache-2");
+        List<Long> waits = new ArrayList<>();
+
+        miss();
+        for (int i = 0; i < 7; i++) {
+            var before = set.now;
+            assertThat(miss()).isEqualTo("cache-1");
+            waits.add(Duration.between(before, set.now)
+                    .minus(Deadlines.SWITCHOVER)
+                    .toSeconds());
+        }
+
+        assertThat(waits).containsExactly(10L, 20L, 40L, 80L, 160L, 300L, 300L);
+        assertThat(step().step().phaseReason())
+                .endsWith("the switchover waits: cache-1 did not catch up the last time");
+    }
+
+    @Test
+    void a_master_that_is_ending_takes_any_other_target_soon() {
+        cordon("cache-0", "cache-2");
+        miss();
+        set.node(0).shuttingDown = true;
+
+        pass(Deadlines.BACKOFF);
+
+        assertThat(step().saved().flatMap(SetRecord::attempt).flatMap(Attempt::target))
+                .contains(set.voter(2));
+    }
+
+    @Test
+    void a_target_that_is_asked_for_again_is_tried_again_soon() {
+        set.switchoverTo = Optional.of("cache-2");
+        miss();
+        assertThat(step().saved()).isEmpty();
+
+        pass(Deadlines.BACKOFF);
+
+        assertThat(step().events()).containsExactly(Reason.SWITCHOVER_STARTED);
+    }
+
+    @Test
+    void a_failover_does_not_wait_for_them() {
+        cordon("cache-0");
+        miss();
+        miss();
+
+        set.with(0, NodeSketch::silent);
+        set.node(1).hears(0, false, 100);
+        set.node(2).hears(0, false, 100);
+
+        assertThat(step().saved().flatMap(SetRecord::attempt).map(Attempt::kind))
+                .contains(FailoverKind.FAILOVER);
+    }
+
+    @Test
+    void no_write_is_held_and_no_client_is_led_away_for_a_target_that_is_far_behind() {
+        cordon("cache-0");
+        set.node(0).offset = 50_000_000;
+        step();
+
+        assertThat(step().deeds()).containsExactly(new Action.Ask("cache-1"));
+        set.clientsLedTo("cache-0", Duration.ofHours(1));
+        assertThat(step().deeds()).containsExactly(new Action.Ask("cache-1"));
+
+        set.node(1).offset = 49_900_000;
+        assertThat(step().all(Action.LeadClients.class)).hasSize(1);
+    }
+
+    @Test
+    void a_master_that_is_ending_holds_its_writes_however_far_behind_the_target_is() {
+        set.node(0).shuttingDown = true;
+        set.node(0).offset = 50_000_000;
+        step();
+
+        assertThat(step().all(Action.Pause.class)).hasSize(1);
+    }
+}
