@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.topology;
 
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.TopologyType;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 /// they hold, so they resume; a sibling might be behind them.
 ///
 /// To pass on, a node must be synced and stable; but whoever already follows a reachable replica stays with it while
-/// that one is catching up, so a link that breaks high up moves one node, and not all below it twice.
+/// that one is catching up, so a link that breaks high up moves one node, and not all below it twice. That lasts for
+/// the detection timeout: nothing that is written reaches those below, and they may be needed for the quorum.
 final class Upstreams {
     private final ClusterView view;
     private final ObservedNode master;
@@ -65,17 +67,38 @@ final class Upstreams {
         };
     }
 
-    /// A node becomes stable by the passing of time alone, of which no event tells.
+    /// A node becomes stable, or has been without a link for too long, by the passing of time alone, of which no event
+    /// tells.
     Optional<Action> nextLook() {
         if (view.intent().topology() == TopologyType.STAR) {
             return Optional.empty();
         }
-        return view.wantedNodes().stream()
+        Stream<Action.WaitUntil> stable = view.wantedNodes().stream()
                 .flatMap(node -> node.readySince().stream())
-                .map(since -> since.plus(Deadlines.STABLE))
-                .filter(view.now()::isBefore)
-                .min(Comparator.naturalOrder())
-                .map(at -> new Action.WaitUntil(at, "waiting for a node to be stable"));
+                .map(since -> new Action.WaitUntil(since.plus(Deadlines.STABLE), "waiting for a node to be stable"));
+        Stream<Action.WaitUntil> cutOff = view.wantedNodes().stream()
+                .flatMap(node -> cutOffAt(node).stream())
+                .map(at -> new Action.WaitUntil(at, "waiting for a node to get its link back"));
+        return Stream.concat(stable, cutOff)
+                .filter(wait -> wait.at().isAfter(view.now()))
+                .min(Comparator.comparing(Action.WaitUntil::at))
+                .map(Action.class::cast);
+    }
+
+    /// When the node will have had nothing from its upstream for the detection timeout; empty where the stream flows.
+    /// A link whose packets are dropped seems up for a minute, so the heartbeats count too.
+    private Optional<Instant> cutOffAt(ObservedNode node) {
+        long timeoutMillis = view.intent().detectionTimeout().toMillis();
+        return view.fresh(node).flatMap(status -> {
+            Stream<Long> unheardMillis = status.peers().stream()
+                    .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
+                    .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
+                    .map(PeerReport::heardMillis);
+            return Stream.concat(Stream.of(status.link().downMillis()), unheardMillis)
+                    .filter(millis -> millis >= 0)
+                    .max(Comparator.naturalOrder())
+                    .map(millis -> node.status().at().plusMillis(timeoutMillis - millis));
+        });
     }
 
     private ObservedNode nearestThatPassesOn(ObservedNode node, TreeLayout layout) {
@@ -96,7 +119,9 @@ final class Upstreams {
         // One that can't apply what comes may be without a link for minutes, and so would be all behind it.
         Optional<NodeStatus> status =
                 view.fresh(candidate).filter(known -> known.role() == NodeRole.REPLICA && !known.hasFailedToApply());
-        if (status.isEmpty() || candidate.address().isEmpty()) {
+        boolean isCutOff =
+                cutOffAt(candidate).filter(at -> !at.isAfter(view.now())).isPresent();
+        if (status.isEmpty() || candidate.address().isEmpty() || isCutOff) {
             return false;
         }
         boolean isFollowedAlready = node.status()

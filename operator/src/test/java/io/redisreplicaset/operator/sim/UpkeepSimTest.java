@@ -70,6 +70,20 @@ final class UpkeepSimTest {
     }
 
     @Test
+    void the_replicas_of_a_node_that_is_cut_off_from_the_master_go_around_it_and_writes_go_on() {
+        Schedule at = begun(SimSettings.of(7, Durability.QUORUM).asTree());
+
+        at.cut("n-0", "n-1", "n-2");
+        at.pass(5_000);
+        assertThat(shape(at)).isEqualTo("0 0 0 0 0 0");
+        at.writeWithout("n-0");
+
+        at.healAll();
+        at.until(() -> shape(at).equals(TREE));
+        at.settled();
+    }
+
+    @Test
     void no_seed_breaks_a_rule_in_a_tree() {
         assertThat(LongStream.rangeClosed(1, SEEDS)
                         .mapToObj(seed -> new SimRun(seed, Mutation.NONE, SimSettings::asTree).run()))

@@ -80,6 +80,29 @@ final class UpstreamsTest {
     }
 
     @Test
+    void a_replica_that_is_without_a_link_for_the_detection_timeout_carries_nobody() {
+        SetSketch set = chainOfFour().with(1, node -> node.synced = false);
+        set.node(1).linkDownMillis = SetSketch.TIMEOUT.toMillis() - 300;
+        ClusterView view = set.view();
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
+        assertThat(new Upstreams(view, view.observed().nodes().getFirst()).nextLook())
+                .contains(new Action.WaitUntil(set.now.plusMillis(300), "waiting for a node to get its link back"));
+
+        set.later(Duration.ofMillis(300));
+
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0").containsEntry("cache-3", "cache-2");
+    }
+
+    @Test
+    void a_replica_that_does_not_hear_its_upstream_carries_nobody_although_its_link_seems_up() {
+        SetSketch set = chainOfFour().with(1, node -> node.hears(0, true, SetSketch.TIMEOUT.toMillis()));
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+
+        set.node(2).upstream = Optional.of(SetSketch.address(0).toString());
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+    }
+
+    @Test
     void a_replica_that_can_not_apply_what_comes_carries_nobody() {
         SetSketch set = chainOfFour()
                 .with(1, node -> node.synced = false)
