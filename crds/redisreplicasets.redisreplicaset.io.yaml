@@ -1093,7 +1093,7 @@ spec:
                 description: Further fields of the pods. A change is a rolling update.
                 properties:
                   containers:
-                    description: "Containers beside the node, as in a pod. They may mount the volume password, and data to read. Without a securityContext they get the restricted one of the node."
+                    description: "Containers beside the node, as in a pod. They may mount the volume password, and data to read. Without a securityContext they get the restricted one of the node; none may ask for privileges, root or a port of the host."
                     items:
                       properties:
                         image:
@@ -1112,6 +1112,10 @@ spec:
                                 description: The number of the port.
                                 format: int32
                                 type: integer
+                              hostPort:
+                                description: Refused.
+                                format: int32
+                                type: integer
                             required:
                             - containerPort
                             type: object
@@ -1119,6 +1123,73 @@ spec:
                           maxItems: 64
                           type: array
                           x-kubernetes-list-type: atomic
+                        securityContext:
+                          description: Its rights.
+                          properties:
+                            allowPrivilegeEscalation:
+                              description: Must not be true.
+                              type: boolean
+                            appArmorProfile:
+                              description: What AppArmor lets it do.
+                              properties:
+                                type:
+                                  description: Must not be Unconfined.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            capabilities:
+                              description: What it may do beyond an ordinary process.
+                              properties:
+                                add:
+                                  description: None but NET_BIND_SERVICE.
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            privileged:
+                              description: Must not be true.
+                              type: boolean
+                            procMount:
+                              description: Must be Default.
+                              maxLength: 1024
+                              type: string
+                            runAsNonRoot:
+                              description: Must not be false.
+                              type: boolean
+                            runAsUser:
+                              description: Must not be 0.
+                              format: int64
+                              type: integer
+                            seLinuxOptions:
+                              description: Its SELinux label.
+                              properties:
+                                type:
+                                  description: Refused.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            seccompProfile:
+                              description: Which system calls it may make.
+                              properties:
+                                type:
+                                  description: Must not be Unconfined.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          required: []
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         volumeMounts:
                           description: The volumes that it sees.
                           items:
@@ -1197,6 +1268,10 @@ spec:
                                 description: The number of the port.
                                 format: int32
                                 type: integer
+                              hostPort:
+                                description: Refused.
+                                format: int32
+                                type: integer
                             required:
                             - containerPort
                             type: object
@@ -1204,6 +1279,73 @@ spec:
                           maxItems: 64
                           type: array
                           x-kubernetes-list-type: atomic
+                        securityContext:
+                          description: Its rights.
+                          properties:
+                            allowPrivilegeEscalation:
+                              description: Must not be true.
+                              type: boolean
+                            appArmorProfile:
+                              description: What AppArmor lets it do.
+                              properties:
+                                type:
+                                  description: Must not be Unconfined.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            capabilities:
+                              description: What it may do beyond an ordinary process.
+                              properties:
+                                add:
+                                  description: None but NET_BIND_SERVICE.
+                                  items:
+                                    maxLength: 1024
+                                    type: string
+                                  maxItems: 64
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            privileged:
+                              description: Must not be true.
+                              type: boolean
+                            procMount:
+                              description: Must be Default.
+                              maxLength: 1024
+                              type: string
+                            runAsNonRoot:
+                              description: Must not be false.
+                              type: boolean
+                            runAsUser:
+                              description: Must not be 0.
+                              format: int64
+                              type: integer
+                            seLinuxOptions:
+                              description: Its SELinux label.
+                              properties:
+                                type:
+                                  description: Refused.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                            seccompProfile:
+                              description: Which system calls it may make.
+                              properties:
+                                type:
+                                  description: Must not be Unconfined.
+                                  maxLength: 1024
+                                  type: string
+                              required: []
+                              type: object
+                              x-kubernetes-preserve-unknown-fields: true
+                          required: []
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         volumeMounts:
                           description: The volumes that it sees.
                           items:
@@ -1273,9 +1415,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   volumes:
-                    description: "Further volumes, as in a pod."
+                    description: "Further volumes, as in a pod, but no hostPath."
                     items:
                       properties:
+                        hostPath:
+                          description: Refused.
+                          properties:
+                            path:
+                              description: A folder of the host.
+                              maxLength: 1024
+                              type: string
+                          required: []
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         name:
                           description: Its name in the pod.
                           maxLength: 253
@@ -1324,6 +1476,27 @@ spec:
                 - fieldPath: .volumeMounts
                   message: "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*"
                   rule: "!has(self.volumeMounts) || self.volumeMounts.all(m, has(self.volumes) && self.volumes.exists(v, v.name == m.name) && !m.mountPath.matches('^/*((data|tmp)(/|$)|etc/*$|etc/+rrs|$)'))"
+                - fieldPath: .containers
+                  message: none has a hostPort
+                  rule: "!has(self.containers) || self.containers.all(c, !has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0))"
+                - fieldPath: .containers
+                  message: "none is privileged, may gain privileges, may run as root, or adds a capability other than NET_BIND_SERVICE"
+                  rule: "!has(self.containers) || self.containers.all(c, !c.?securityContext.?privileged.orValue(false) && !c.?securityContext.?allowPrivilegeEscalation.orValue(false) && c.?securityContext.?runAsNonRoot.orValue(true) && c.?securityContext.?runAsUser.orValue(1) != 0 && (!has(c.securityContext) || !has(c.securityContext.capabilities) || !has(c.securityContext.capabilities.add) || c.securityContext.capabilities.add.all(a, a == 'NET_BIND_SERVICE')))"
+                - fieldPath: .containers
+                  message: "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
+                  rule: "!has(self.containers) || self.containers.all(c, c.?securityContext.?seccompProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?appArmorProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?seLinuxOptions.?type.orValue('') == '' && c.?securityContext.?procMount.orValue('Default') == 'Default')"
+                - fieldPath: .initContainers
+                  message: none has a hostPort
+                  rule: "!has(self.initContainers) || self.initContainers.all(c, !has(c.ports) || c.ports.all(p, !has(p.hostPort) || p.hostPort == 0))"
+                - fieldPath: .initContainers
+                  message: "none is privileged, may gain privileges, may run as root, or adds a capability other than NET_BIND_SERVICE"
+                  rule: "!has(self.initContainers) || self.initContainers.all(c, !c.?securityContext.?privileged.orValue(false) && !c.?securityContext.?allowPrivilegeEscalation.orValue(false) && c.?securityContext.?runAsNonRoot.orValue(true) && c.?securityContext.?runAsUser.orValue(1) != 0 && (!has(c.securityContext) || !has(c.securityContext.capabilities) || !has(c.securityContext.capabilities.add) || c.securityContext.capabilities.add.all(a, a == 'NET_BIND_SERVICE')))"
+                - fieldPath: .initContainers
+                  message: "none has an Unconfined seccomp or AppArmor profile, an SELinux type, or a procMount other than Default"
+                  rule: "!has(self.initContainers) || self.initContainers.all(c, c.?securityContext.?seccompProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?appArmorProfile.?type.orValue('') != 'Unconfined' && c.?securityContext.?seLinuxOptions.?type.orValue('') == '' && c.?securityContext.?procMount.orValue('Default') == 'Default')"
+                - fieldPath: .volumes
+                  message: none is a hostPath
+                  rule: "!has(self.volumes) || self.volumes.all(v, !has(v.hostPath))"
               replicas:
                 default: 3
                 description: "Number of data nodes, the master included. `kubectl scale` changes it."

@@ -104,6 +104,18 @@
 - {case: a sidecar with the password of the nodes, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, volumeMounts: [{name: internal, mountPath: /a, readOnly: true}]}]}}}
 - {case: an init container that writes to the data, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: a, image: a, volumeMounts: [{name: data, mountPath: /a}]}]}}}
 - {case: an init container of the name of the node, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: node, image: a}]}}}
+- {case: a privileged sidecar, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {privileged: true}}]}}}
+- {case: a privileged init container, field: "spec.podTemplate.initContainers", spec: {podTemplate: {initContainers: [{name: a, image: a, securityContext: {privileged: true}}]}}}
+- {case: a sidecar that may gain privileges, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {allowPrivilegeEscalation: true}}]}}}
+- {case: a sidecar that runs as root, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {runAsUser: 0}}]}}}
+- {case: a sidecar that may run as root, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {runAsNonRoot: false}}]}}}
+- {case: a sidecar with a capability, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {capabilities: {add: [NET_BIND_SERVICE, SYS_ADMIN]}}}]}}}
+- {case: a sidecar without seccomp, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {seccompProfile: {type: Unconfined}}}]}}}
+- {case: a sidecar without AppArmor, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {appArmorProfile: {type: Unconfined}}}]}}}
+- {case: a sidecar with an SELinux type, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {seLinuxOptions: {type: spc_t}}}]}}}
+- {case: a sidecar that sees all of proc, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, securityContext: {procMount: Unmasked}}]}}}
+- {case: a sidecar on a port of the host, field: "spec.podTemplate.containers", spec: {podTemplate: {containers: [{name: a, image: a, ports: [{containerPort: 80, hostPort: 80}]}]}}}
+- {case: a folder of the host, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: a, hostPath: {path: /}}]}}}
 - {case: a volume of ours, field: "spec.podTemplate.volumes", spec: {podTemplate: {volumes: [{name: data, emptyDir: {}}]}}}
 - {case: the division of memory by hand, field: "spec.podTemplate.env", spec: {podTemplate: {env: [{name: JDK_JAVA_OPTIONS, value: -Xmx1g}]}}}
 - {case: a mount of no volume, field: "spec.podTemplate.volumeMounts", spec: {podTemplate: {volumeMounts: [{name: a, mountPath: /a}]}}}

@@ -78,6 +78,13 @@
       volumes: [{name: dumps, emptyDir: {sizeLimit: 1Gi}}]
       volumeMounts: [{name: dumps, mountPath: /database}]
       env: [{name: HOST, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+- case: a sidecar with rights that the restricted standard allows
+  spec:
+    podTemplate:
+      containers:
+        - name: a
+          image: a
+          securityContext: {runAsUser: 1000, privileged: false, readOnlyRootFilesystem: false, capabilities: {add: [NET_BIND_SERVICE], drop: [ALL]}, seccompProfile: {type: Localhost, localhostProfile: a}}
 - case: both IP families
   spec:
     services: {type: LoadBalancer, ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv6, IPv4], loadBalancerSourceRanges: ["fd00::/8"]}

@@ -58,6 +58,34 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.volumeMounts) || self.volumeMounts.all(m, " + PodRules.NODE_MOUNT_CEL + ")",
         fieldPath = ".volumeMounts",
         message = "each names one of podTemplate.volumes, and a path apart from /data, /tmp and /etc/rrs*")
+@ValidationRule(
+        value = "!has(self.containers) || self.containers.all(c, " + PodPrivileges.PORTS_CEL + ")",
+        fieldPath = ".containers",
+        message = PodPrivileges.PORTS_MESSAGE)
+@ValidationRule(
+        value = "!has(self.containers) || self.containers.all(c, " + PodPrivileges.RIGHTS_CEL + ")",
+        fieldPath = ".containers",
+        message = PodPrivileges.RIGHTS_MESSAGE)
+@ValidationRule(
+        value = "!has(self.containers) || self.containers.all(c, " + PodPrivileges.CONFINED_CEL + ")",
+        fieldPath = ".containers",
+        message = PodPrivileges.CONFINED_MESSAGE)
+@ValidationRule(
+        value = "!has(self.initContainers) || self.initContainers.all(c, " + PodPrivileges.PORTS_CEL + ")",
+        fieldPath = ".initContainers",
+        message = PodPrivileges.PORTS_MESSAGE)
+@ValidationRule(
+        value = "!has(self.initContainers) || self.initContainers.all(c, " + PodPrivileges.RIGHTS_CEL + ")",
+        fieldPath = ".initContainers",
+        message = PodPrivileges.RIGHTS_MESSAGE)
+@ValidationRule(
+        value = "!has(self.initContainers) || self.initContainers.all(c, " + PodPrivileges.CONFINED_CEL + ")",
+        fieldPath = ".initContainers",
+        message = PodPrivileges.CONFINED_MESSAGE)
+@ValidationRule(
+        value = "!has(self.volumes) || self.volumes.all(v, !has(v.hostPath))",
+        fieldPath = ".volumes",
+        message = "none is a hostPath")
 public record PodOverrides(
         @JsonPropertyDescription("PriorityClass of the pods.") @Size(max = Bounds.OBJECT_NAME_CHARS) @Nullable
         String priorityClassName,
@@ -73,7 +101,8 @@ public record PodOverrides(
         List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> imagePullSecrets,
 
         @JsonPropertyDescription("Containers beside the node, as in a pod. They may mount the volume password, and data"
-                + " to read. Without a securityContext they get the restricted one of the node.")
+                + " to read. Without a securityContext they get the restricted one of the node; none may ask for"
+                + " privileges, root or a port of the host.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<Container> containers,
 
@@ -82,7 +111,7 @@ public record PodOverrides(
         @Size(max = Bounds.LIST_ENTRIES)
         List<Container> initContainers,
 
-        @JsonPropertyDescription("Further volumes, as in a pod.") @Size(max = Bounds.LIST_ENTRIES)
+        @JsonPropertyDescription("Further volumes, as in a pod, but no hostPath.") @Size(max = Bounds.LIST_ENTRIES)
         List<Volume> volumes,
 
         @JsonPropertyDescription("Where the node's container mounts those volumes.") @Size(max = Bounds.LIST_ENTRIES)

@@ -53,6 +53,7 @@ final class PodRules {
         volumes.stream()
                 .filter(CelList.strings(VOLUMES)::contains)
                 .forEach(name -> problem("volumes", name, "a name that is none of the operator's " + VOLUMES, name));
+        pods.volumes().forEach(volume -> privileges("volumes", volume.getName()).check(volume));
         names("env", pods.env(), EnvVar::getName, Bounds.LABEL_ENTRIES).stream()
                 .filter(VARIABLE.asPredicate())
                 .forEach(name -> problem("env", name, "a variable that the operator does not own", name));
@@ -71,7 +72,12 @@ final class PodRules {
                     .forEach(port ->
                             problem(field, container.getName(), "ports that the node does not have", "" + port));
             Absent.orEmpty(container.getVolumeMounts()).forEach(mount -> mount(field, container.getName(), mount));
+            privileges(field, container.getName()).check(container);
         }
+    }
+
+    private PodPrivileges privileges(String field, @Nullable String name) {
+        return new PodPrivileges(rules, SpecRules.entry(FIELD + field, String.valueOf(name)));
     }
 
     private void mount(String field, @Nullable String container, VolumeMount mount) {

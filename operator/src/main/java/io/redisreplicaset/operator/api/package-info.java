@@ -33,7 +33,7 @@
 /// | [IngressSpec], [DisruptionBudgetSpec] | `spec.networkPolicy`, `spec.podDisruptionBudget` |
 /// | [PodOverrides], [AutoGrowSpec] | `spec.podTemplate`, `spec.persistence.autoGrow` |
 /// | `UpkeepRules`, `NameSyntax` | the rules of those fields; what names of other objects look like |
-/// | `PodRules` | what `spec.podTemplate` must leave to the operator |
+/// | `PodRules`, `PodPrivileges` | what `spec.podTemplate` must leave to the operator; what to the host |
 /// | [IpFamily], [IpFamilyPolicy] | which kinds of addresses the Services have |
 /// | [ReclaimPolicy], [ImagePullPolicy] | what becomes of volumes; when an image is pulled |
 /// | [Phase], [Reason] | one word for the whole set; why something was done or is as it is |

@@ -2,8 +2,10 @@ package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.redisreplicaset.operator.api.PodOverrides;
 import java.util.List;
+import java.util.Objects;
 
 /// What `spec.podTemplate` makes of a pod. It only adds: the spec was checked for what the operator owns.
 final class PodAdditions {
@@ -24,15 +26,21 @@ final class PodAdditions {
         template.imagePullSecrets().forEach(pod::addNewImagePullSecret);
     }
 
-    /// So that a container which says nothing about its rights does not cost the pod the `restricted` standard.
+    /// So that what a container leaves unsaid about its rights does not cost the pod the `restricted` standard.
     private static List<Container> restricted(List<Container> containers) {
-        return containers.stream()
-                .map(container -> container.getSecurityContext() != null
-                        ? container
-                        : container
-                                .edit()
-                                .withSecurityContext(NodeContainer.security())
-                                .build())
-                .toList();
+        return containers.stream().map(PodAdditions::restricted).toList();
+    }
+
+    private static Container restricted(Container container) {
+        SecurityContext own = Objects.requireNonNullElseGet(container.getSecurityContext(), NodeContainer::security);
+        return container
+                .edit()
+                .withNewSecurityContextLike(own)
+                .withAllowPrivilegeEscalation(false)
+                .editOrNewCapabilities()
+                .withDrop("ALL")
+                .endCapabilities()
+                .endSecurityContext()
+                .build();
     }
 }

@@ -1,9 +1,15 @@
 package io.redisreplicaset.operator.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.AppArmorProfile;
+import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
+import io.fabric8.kubernetes.api.model.SELinuxOptions;
+import io.fabric8.kubernetes.api.model.SeccompProfile;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.Map;
@@ -12,24 +18,58 @@ import java.util.Set;
 /// The parts of a pod of which the schema names only the fields that our rules read, and keeps the others as they are
 /// written. Whole, they would be thousands of lines that are behind with each release of Kubernetes.
 final class OpenTypes {
-    private static final Map<Class<?>, Map<String, String>> FIELDS = Map.of(
-            Container.class,
-            Map.of(
-                    "name", "Its name in the pod.",
-                    "image", "What it runs.",
-                    "ports", "Where it listens.",
-                    "volumeMounts", "The volumes that it sees."),
-            ContainerPort.class,
-            Map.of("containerPort", "The number of the port."),
-            Volume.class,
-            Map.of("name", "Its name in the pod."),
-            VolumeMount.class,
-            Map.of(
-                    "name", "The name of the volume.",
-                    "mountPath", "Where it is seen.",
-                    "readOnly", "Whether writing is refused."),
-            EnvVar.class,
-            Map.of("name", "The name of the variable."));
+    private static final Map<Class<?>, Map<String, String>> FIELDS = Map.ofEntries(
+            Map.entry(
+                    Container.class,
+                    Map.of(
+                            "name",
+                            "Its name in the pod.",
+                            "image",
+                            "What it runs.",
+                            "ports",
+                            "Where it listens.",
+                            "securityContext",
+                            "Its rights.",
+                            "volumeMounts",
+                            "The volumes that it sees.")),
+            Map.entry(ContainerPort.class, Map.of("containerPort", "The number of the port.", "hostPort", "Refused.")),
+            Map.entry(
+                    SecurityContext.class,
+                    Map.of(
+                            "privileged",
+                            "Must not be true.",
+                            "allowPrivilegeEscalation",
+                            "Must not be true.",
+                            "runAsNonRoot",
+                            "Must not be false.",
+                            "runAsUser",
+                            "Must not be 0.",
+                            "capabilities",
+                            "What it may do beyond an ordinary process.",
+                            "seccompProfile",
+                            "Which system calls it may make.",
+                            "appArmorProfile",
+                            "What AppArmor lets it do.",
+                            "seLinuxOptions",
+                            "Its SELinux label.",
+                            "procMount",
+                            "Must be Default.")),
+            Map.entry(Capabilities.class, Map.of("add", "None but NET_BIND_SERVICE.")),
+            Map.entry(SeccompProfile.class, Map.of("type", "Must not be Unconfined.")),
+            Map.entry(AppArmorProfile.class, Map.of("type", "Must not be Unconfined.")),
+            Map.entry(SELinuxOptions.class, Map.of("type", "Refused.")),
+            Map.entry(Volume.class, Map.of("name", "Its name in the pod.", "hostPath", "Refused.")),
+            Map.entry(HostPathVolumeSource.class, Map.of("path", "A folder of the host.")),
+            Map.entry(
+                    VolumeMount.class,
+                    Map.of(
+                            "name",
+                            "The name of the volume.",
+                            "mountPath",
+                            "Where it is seen.",
+                            "readOnly",
+                            "Whether writing is refused.")),
+            Map.entry(EnvVar.class, Map.of("name", "The name of the variable.")));
 
     private static final Set<String> REQUIRED = Set.of("name", "image", "containerPort", "mountPath");
     private static final int NAME_CHARS = 253;

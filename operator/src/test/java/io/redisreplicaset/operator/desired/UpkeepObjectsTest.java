@@ -57,6 +57,32 @@ final class UpkeepObjectsTest {
     }
 
     @Test
+    void a_sidecar_that_names_its_user_gets_no_privileges_by_that() {
+        RedisReplicaSet set = SpecYaml.set(
+                "cache", "podTemplate: {containers: [{name: a, image: a, securityContext: {runAsUser: 1000}}]}");
+
+        var rights = SampleObjectsTest.pod(set, 0, NodeRole.REPLICA, "node:1")
+                .getSpec()
+                .getContainers()
+                .getLast()
+                .getSecurityContext();
+
+        assertThat(rights.getRunAsUser()).isEqualTo(1000);
+        assertThat(rights.getAllowPrivilegeEscalation()).isFalse();
+        assertThat(rights.getCapabilities().getDrop()).containsExactly("ALL");
+    }
+
+    @Test
+    void a_privilege_is_refused_by_its_field() {
+        String spec = "podTemplate: {containers: [{name: a, image: a, securityContext: {runAsUser: 0}}]}";
+
+        assertThat(SpecRules.problems(SpecYaml.spec(spec), null))
+                .extracting(problem -> problem.sentence())
+                .containsExactly(
+                        "spec.podTemplate.containers[a].securityContext.runAsUser: wanted another user than root, got 0");
+    }
+
+    @Test
     void a_grace_period_that_is_too_short_for_the_last_save_is_told() {
         String large = "persistence: {enabled: true, size: 20Gi}\nresources: {limits: {memory: 8Gi}}\n";
 
