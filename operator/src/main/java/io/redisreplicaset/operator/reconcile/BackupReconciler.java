@@ -125,7 +125,8 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     }
 
     private void create(Job job) {
-        if (unlessAnotherWasFaster(() -> client.resource(job).create())) {
+        if (unlessAnotherWasFaster(
+                () -> client.resource(PodIds.fitted(client, job)).create())) {
             metrics.wrote("job");
         }
     }

@@ -35,7 +35,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,12 +68,16 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// As the API server had it at the last read or write. Only the thread that settles changes it.
     private volatile RedisReplicaSet stored;
 
-    KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetSecrets secrets, Commands commands) {
+    KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetSecrets secrets, Commands commands, Runnable wake) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
         this.hosts = new SetHosts(cluster.hosts()::named);
-        this.trial = new PodTrial(cluster);
+        this.trial = new PodTrial(
+                cluster.steadyClock(),
+                Thread.ofVirtual().name("trial-" + set.getMetadata().getName())::start,
+                why -> cluster.events().tell(SetReference.of(set), Reason.RECONCILE_FAILED, why),
+                wake);
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.backups = new BackupCare(cluster);
@@ -150,7 +156,7 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     /// The earlier of that moment and the one at which the Secrets or the profile need a look.
     Instant nextLook(Instant latest) {
-        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(latest))));
+        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(trial.nextLook(latest)))));
     }
 
     @Override
@@ -163,10 +169,25 @@ final class KubernetesSetRuntime implements SetRuntime {
         return PodRevision.of(set.getSpec(), image(), tls.setup(set));
     }
 
-    /// Asks the API server whether it would take the pods that are wanted now.
+    /// Where a pod is outdated, has the API server asked whether it would take its successor. Waits for nothing.
     void tryPod() {
+        RedisReplicaSet set = wanted;
+        String revision = revision(set);
+        List<Pod> pods = cluster.pods().of(set);
+        List<Pod> outdated = pods.stream()
+                .filter(pod -> !PodNodes.node(pod, revision).revision().equals(revision))
+                .toList();
+        if (outdated.isEmpty()) {
+            trial.rest();
+            return;
+        }
+        Pod next = NodePods.pod(set, 0, NodeRole.JOINING, image(), tls.setup(set));
+        String field = set.getSpec().podTemplate() == null ? "spec" : "spec.podTemplate";
+        Set<String> uids = pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
         trial.run(
-                wanted, revision(wanted), () -> NodePods.pod(wanted, 0, NodeRole.JOINING, image(), tls.setup(wanted)));
+                new PodTrial.Question(revision, uids),
+                () -> PodDryRun.refusal(cluster.client(), next, outdated)
+                        .map(why -> field + ": wanted a pod that the API server takes, got: " + why));
     }
 
     /// What a node that is made now runs.

@@ -1,68 +1,103 @@
 package io.redisreplicaset.operator.reconcile;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable;
-import io.redisreplicaset.operator.api.Reason;
-import io.redisreplicaset.operator.api.RedisReplicaSet;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.SetIntent;
-import java.net.HttpURLConnection;
+import io.redisreplicaset.operator.topology.UpdatePace.Hold;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// A dry run of the pod of a set with a `podTemplate`, so that an update deletes no node whose successor the API server
-/// would refuse. Failovers go on whatever comes of it. Owned by the thread that reconciles the set.
+/// Holds a rolling update until the API server has said that it would take the next pod, so that no node is deleted
+/// whose successor would be refused.
+///
+/// The question has a thread of its own, one at a time: an admission webhook may hang, and no failover may wait for
+/// that. [#run] and [#nextLook] belong to the thread that reconciles the set.
 final class PodTrial {
     /// The refusal may be a policy's, or for a PriorityClass that is made later.
-    private static final Duration RETRY = Duration.ofSeconds(10);
+    static final Duration RETRY = Duration.ofSeconds(10);
 
-    private final Cluster cluster;
-    private String triedRevision = "";
-    private Instant retryAt = Instant.MIN;
-    private Optional<String> refusal = Optional.empty();
+    /// @param pods the identities of those that exist. Each that is replaced leaves less of a quota to the next
+    record Question(String revision, Set<String> pods) {}
 
-    PodTrial(Cluster cluster) {
-        this.cluster = cluster;
+    private record Answer(Question question, Optional<String> refusal, Instant at) {}
+
+    private final InstantSource clock;
+    private final Executor executor;
+    private final Consumer<String> tell;
+    private final Runnable wake;
+    private volatile @Nullable Question question;
+    private volatile @Nullable Answer answer;
+    private volatile boolean isAsking;
+
+    /// @param tell is told each new refusal
+    /// @param wake is called when an answer has come
+    PodTrial(InstantSource clock, Executor executor, Consumer<String> tell, Runnable wake) {
+        this.clock = clock;
+        this.executor = executor;
+        this.tell = tell;
+        this.wake = wake;
     }
 
-    void run(RedisReplicaSet set, String revision, Supplier<Pod> pod) {
-        Instant now = cluster.steadyClock().instant();
-        if (revision.equals(triedRevision) && (refusal.isEmpty() || now.isBefore(retryAt))) {
+    /// No pod is outdated. The next update is asked about anew.
+    void rest() {
+        question = null;
+        answer = null;
+    }
+
+    /// Returns at once.
+    ///
+    /// @param dryRun says why the pod is refused; it may take long
+    void run(Question present, Supplier<Optional<String>> dryRun) {
+        question = present;
+        if (isAsking) {
             return;
         }
-        Optional<String> latest = set.getSpec().podTemplate() == null ? Optional.empty() : refusalOf(pod.get());
-        latest.filter(_ -> !latest.equals(refusal))
-                .ifPresent(why -> cluster.events().tell(SetReference.of(set), Reason.RECONCILE_FAILED, why));
-        refusal = latest;
-        triedRevision = revision;
-        retryAt = now.plus(RETRY);
-    }
-
-    /// The intent, with its update held where the pod was refused.
-    SetIntent heeded(SetIntent intent) {
-        return refusal.map(why -> intent.with(intent.upkeep().withUpdateHeld(why)))
-                .orElse(intent);
-    }
-
-    private Optional<String> refusalOf(Pod pod) {
-        try {
-            cluster.client()
-                    .resource(pod)
-                    .dryRun()
-                    .fieldValidation(FieldValidateable.Validation.STRICT)
-                    .create();
-            return Optional.empty();
-        } catch (KubernetesClientException refused) {
-            String why = ChildObjects.words(refused);
-            // Both come after every other check, and end with the pod that this one replaces.
-            boolean lacksOnlyRoom =
-                    refused.getCode() == HttpURLConnection.HTTP_CONFLICT || why.contains("exceeded quota");
-            return lacksOnlyRoom
-                    ? Optional.empty()
-                    : Optional.of("spec.podTemplate: wanted a pod that the API server takes, got: " + why);
+        boolean isAnswered = answered()
+                .filter(known -> known.refusal().isEmpty()
+                        || clock.instant().isBefore(known.at().plus(RETRY)))
+                .isPresent();
+        if (!isAnswered) {
+            isAsking = true;
+            executor.execute(() -> ask(present, dryRun));
         }
+    }
+
+    private void ask(Question asked, Supplier<Optional<String>> dryRun) {
+        try {
+            Optional<String> refusal = dryRun.get();
+            Optional<String> told = Optional.ofNullable(answer).flatMap(Answer::refusal);
+            refusal.filter(_ -> !refusal.equals(told)).ifPresent(tell);
+            answer = new Answer(asked, refusal, clock.instant());
+        } finally {
+            isAsking = false;
+        }
+        wake.run();
+    }
+
+    /// The earlier of that moment and the one at which a refused pod is tried again.
+    Instant nextLook(Instant latest) {
+        return answered()
+                .filter(known -> known.refusal().isPresent() && !isAsking)
+                .map(known -> known.at().plus(RETRY))
+                .filter(latest::isAfter)
+                .orElse(latest);
+    }
+
+    /// The intent, with its update held unless the pod was taken. Any thread may ask.
+    SetIntent heeded(SetIntent intent) {
+        Optional<Hold> hold = answered()
+                .filter(known -> known.question().revision().equals(intent.revision()))
+                .map(known -> known.refusal().<Hold>map(Hold.Refused::new))
+                .orElse(Optional.of(new Hold.Undecided()));
+        return hold.map(why -> intent.with(intent.upkeep().withUpdateHeld(why))).orElse(intent);
+    }
+
+    private Optional<Answer> answered() {
+        return Optional.ofNullable(answer).filter(known -> known.question().equals(question));
     }
 }

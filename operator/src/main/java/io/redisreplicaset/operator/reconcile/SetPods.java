@@ -51,7 +51,7 @@ final class SetPods {
     /// One that exists is left as it is.
     void create(Pod pod) {
         try {
-            Pod created = client.resource(pod).create();
+            Pod created = client.resource(PodIds.fitted(client, pod)).create();
             metrics.wrote("pod");
             overlay.wrote(created);
         } catch (KubernetesClientException refused) {

@@ -31,7 +31,7 @@ final class WatchedSet implements AutoCloseable {
         this.reference = SetReference.of(set);
         this.secrets = new SetSecrets(set, cluster.client(), cluster.steadyClock(), cluster.metrics());
         this.commands = new Commands(cluster.client(), cluster.events(), cluster.metrics());
-        this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands);
+        this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands, wake);
         this.snapshots = new SnapshotCommand(reference, cluster, runtime, commands, wake);
     }
 

@@ -37,7 +37,9 @@
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |
 /// | `PodNodes`, `PodTrouble` | a pod as a node; why it does not run |
 /// | `HostEvents`, `Host`, `SetHosts` | watches the cluster's nodes; what is kept of one; those under one set |
-/// | `PodTrial` | whether the API server would take the next pod |
+/// | `PodTrial`, `PodDryRun` | holds an update until the API server would take the next pod; asks it |
+/// | `ExceededQuota` | whether a quota has room once the old pod is gone |
+/// | `PodIds` | leaves the ids of user and groups to a cluster that assigns them |
 /// | `PodCare` | what is done to pods without asking the failover machine |
 /// | `Commands`, `SwitchoverCommand` | annotations that are carried out once; the one that asks for another master |
 /// | `SetEventSources`, `PodEvents` | what is watched besides the sets; the pods among it |

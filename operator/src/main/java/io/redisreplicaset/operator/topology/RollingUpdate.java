@@ -30,9 +30,9 @@ final class RollingUpdate {
             // Also where the user has gone back to the revision before: then there is nothing left to do.
             return updatingTo.isPresent() ? completion(view) : new Plan(List.of(), Optional.empty());
         }
-        Optional<String> hold = pace(view).hold();
+        Optional<UpdatePace.Hold> hold = pace(view).hold();
         if (hold.isPresent()) {
-            return new Plan(List.of(Action.emit(Reason.ROLLING_UPDATE_HALTED, hold.get())), Optional.empty());
+            return held(hold.get());
         }
         if (!updatingTo.equals(Optional.of(view.intent().revision()))) {
             return start(view, outdated.size());
@@ -42,6 +42,14 @@ final class RollingUpdate {
             return saying(Reason.ROLLING_UPDATE_HALTED, name + " is not replaced while it is in fenced-nodes", name);
         }
         return nextReplica(view).map(node -> replaceReplica(view, node)).orElseGet(() -> replaceMaster(view, master));
+    }
+
+    private static Plan held(UpdatePace.Hold hold) {
+        List<Action> said = switch (hold) {
+            case UpdatePace.Hold.Refused(String why) -> List.of(Action.emit(Reason.ROLLING_UPDATE_HALTED, why));
+            case UpdatePace.Hold.Undecided() -> List.of();
+        };
+        return new Plan(said, Optional.empty());
     }
 
     /// The replica whose turn it is to be replaced; it needs no vote any more.

@@ -11,8 +11,17 @@ import java.util.Optional;
 /// @param stabilization how long the other nodes must have been ready
 /// @param maxLagBytes how far the other nodes may be behind the master
 /// @param hold why no node may be replaced at all
-public record UpdatePace(boolean masterIsApproved, Duration stabilization, long maxLagBytes, Optional<String> hold) {
+public record UpdatePace(boolean masterIsApproved, Duration stabilization, long maxLagBytes, Optional<Hold> hold) {
     public static final UpdatePace DEFAULT = new UpdatePace(true, Deadlines.STABLE, Long.MAX_VALUE, Optional.empty());
+
+    /// What is known of the node that would come in the place of the next one.
+    public sealed interface Hold {
+        /// It could not be made.
+        record Refused(String why) implements Hold {}
+
+        /// Nothing yet. That takes a moment as a rule, and nobody is told.
+        record Undecided() implements Hold {}
+    }
 
     boolean lags(ClusterView view, NodeStatus replica) {
         return view.servingMaster()

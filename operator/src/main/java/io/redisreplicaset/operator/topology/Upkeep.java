@@ -18,7 +18,7 @@ public record Upkeep(int maxFanOut, UpdatePace pace, Set<String> fencedNodes, bo
         fencedNodes = Set.copyOf(fencedNodes);
     }
 
-    public Upkeep withUpdateHeld(String why) {
+    public Upkeep withUpdateHeld(UpdatePace.Hold why) {
         UpdatePace held =
                 new UpdatePace(pace.masterIsApproved(), pace.stabilization(), pace.maxLagBytes(), Optional.of(why));
         return new Upkeep(maxFanOut, held, fencedNodes, hibernated);

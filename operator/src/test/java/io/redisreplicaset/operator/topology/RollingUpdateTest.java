@@ -290,9 +290,20 @@ final class RollingUpdateTest {
     }
 
     @Test
+    void an_update_waits_without_a_word_while_its_pod_is_tried() {
+        SetSketch set = updating(3);
+        set.pace =
+                Upkeep.DEFAULT.withUpdateHeld(new UpdatePace.Hold.Undecided()).pace();
+
+        assertThat(plan(set).actions()).isEmpty();
+    }
+
+    @Test
     void an_update_that_is_held_touches_no_node_and_no_vote() {
         SetSketch set = updating(3);
-        set.pace = Upkeep.DEFAULT.withUpdateHeld("the pod is refused").pace();
+        set.pace = Upkeep.DEFAULT
+                .withUpdateHeld(new UpdatePace.Hold.Refused("the pod is refused"))
+                .pace();
 
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(Reason.ROLLING_UPDATE_HALTED, "the pod is refused"));

@@ -1,0 +1,75 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// By how much a pod exceeds a ResourceQuota, read from the API server's refusal. Those figures have the defaults of a
+/// LimitRange and the containers of webhooks in them, which the pod that we build has not.
+///
+/// @param excess by the quota's name of the resource, such as `limits.memory`
+record ExceededQuota(Map<String, BigDecimal> excess) {
+    private static final Pattern REFUSAL =
+            Pattern.compile("exceeded quota: \\S+, requested: (\\S+), used: (\\S+), limited: (\\S+)");
+    private static final Pattern AMOUNT = Pattern.compile("([^,=]+)=([0-9][0-9.]*(?:e-?[0-9]+|[a-zA-Z]{0,2}))");
+
+    /// Empty where the refusal is another one.
+    static Optional<ExceededQuota> in(String message) {
+        Matcher refusal = REFUSAL.matcher(message);
+        if (!refusal.find()) {
+            return Optional.empty();
+        }
+        Map<String, BigDecimal> excess = amounts(refusal.group(1));
+        amounts(refusal.group(2)).forEach((name, used) -> excess.merge(name, used, BigDecimal::add));
+        amounts(refusal.group(3)).forEach((name, limit) -> excess.merge(name, limit.negate(), BigDecimal::add));
+        return Optional.of(new ExceededQuota(Map.copyOf(excess)));
+    }
+
+    private static Map<String, BigDecimal> amounts(String list) {
+        Map<String, BigDecimal> amounts = new HashMap<>();
+        AMOUNT.matcher(list)
+                .results()
+                .forEach(each -> amounts.put(each.group(1), new Quantity(each.group(2)).getNumericalAmount()));
+        return amounts;
+    }
+
+    /// Whether the end of that pod gives back enough.
+    boolean hasRoomWithout(Pod old) {
+        return excess.entrySet().stream()
+                .allMatch(each -> share(old, each.getKey()).compareTo(each.getValue()) >= 0);
+    }
+
+    /// What the pod counts for: all that run side by side, or the largest init container if that is more.
+    private static BigDecimal share(Pod pod, String resource) {
+        if (resource.equals("pods") || resource.equals("count/pods")) {
+            return BigDecimal.ONE;
+        }
+        Stream<Container> sidecars =
+                pod.getSpec().getInitContainers().stream().filter(each -> "Always".equals(each.getRestartPolicy()));
+        BigDecimal running = Stream.concat(pod.getSpec().getContainers().stream(), sidecars)
+                .map(container -> share(container, resource))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        return pod.getSpec().getInitContainers().stream()
+                .map(container -> share(container, resource))
+                .reduce(running, BigDecimal::max);
+    }
+
+    private static BigDecimal share(Container container, String resource) {
+        return Optional.ofNullable(container.getResources())
+                .map(
+                        resource.startsWith("limits.")
+                                ? ResourceRequirements::getLimits
+                                : ResourceRequirements::getRequests)
+                .map(amounts -> amounts.get(resource.replaceFirst("^(limits|requests)[.]", "")))
+                .map(Quantity::getNumericalAmount)
+                .orElse(BigDecimal.ZERO);
+    }
+}

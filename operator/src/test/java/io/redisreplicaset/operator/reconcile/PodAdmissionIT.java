@@ -1,0 +1,116 @@
+package io.redisreplicaset.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceQuotaStatus;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.NodePods;
+import io.redisreplicaset.operator.desired.TlsSetup;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// What a real API server says to the pods of a set where the cluster has rules of its own.
+final class PodAdmissionIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String NAMESPACE = "admitted";
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+
+    @Test
+    void a_quota_is_forgiven_only_where_the_old_pod_makes_room_enough() {
+        create("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}".formatted(NAMESPACE));
+        ResourceQuota quota = (ResourceQuota) create("""
+                apiVersion: v1
+                kind: ResourceQuota
+                metadata: {name: tight, namespace: %s}
+                spec: {hard: {pods: "3", limits.memory: 3500Mi}}
+                """.formatted(NAMESPACE));
+        // As its controller would, for three pods.
+        quota.setStatus(new ResourceQuotaStatus(
+                quota.getSpec().getHard(), Map.of("pods", new Quantity("3"), "limits.memory", new Quantity("3Gi"))));
+        client.resource(quota).updateStatus();
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(refusal("1453Mi"))
+                        .hasValueSatisfying(why -> assertThat(why).contains("exceeded quota: tight")));
+        assertThat(refusal("1452Mi")).isEmpty();
+        assertThat(refusal("1Gi")).isEmpty();
+    }
+
+    private Optional<String> refusal(String memory) {
+        return PodDryRun.refusal(client, pod(memory), List.of(pod("1Gi")));
+    }
+
+    @Test
+    void the_ids_of_pods_and_jobs_are_left_to_openshift() {
+        Pod pod = pod("1Gi");
+        Job job = new JobBuilder()
+                .withNewSpec()
+                .withNewTemplate()
+                .withSpec(pod.getSpec())
+                .endTemplate()
+                .endSpec()
+                .build();
+        PodSecurityContext withoutIds = pod.getSpec()
+                .getSecurityContext()
+                .edit()
+                .withRunAsUser(null)
+                .withRunAsGroup(null)
+                .withFsGroup(null)
+                .build();
+        assertThat(PodIds.fitted(client, pod)).isEqualTo(pod);
+
+        HasMetadata group = create("""
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: securitycontextconstraints.security.openshift.io}
+                spec:
+                  group: security.openshift.io
+                  scope: Cluster
+                  names: {kind: SecurityContextConstraints, plural: securitycontextconstraints}
+                  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+                """);
+        try {
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(PodIds.fitted(client, pod).getSpec().getSecurityContext())
+                        .isEqualTo(withoutIds);
+                assertThat(PodIds.fitted(client, job).getSpec().getTemplate().getSpec())
+                        .isEqualTo(PodIds.fitted(client, pod).getSpec());
+            });
+        } finally {
+            // Other tests share the server.
+            client.resource(group).delete();
+            await().atMost(PATIENCE).until(() -> PodIds.fitted(client, pod).equals(pod));
+        }
+    }
+
+    private static Pod pod(String memory) {
+        RedisReplicaSet set = SpecYaml.set("cache", "resources: {limits: {memory: " + memory + "}}");
+        set.getMetadata().setNamespace(NAMESPACE);
+        set.getMetadata().setUid(TestPods.SET_UID);
+        return NodePods.pod(set, 0, NodeRole.JOINING, "node:1", TlsSetup.wantedBy(set.getSpec()));
+    }
+
+    private HasMetadata create(String yaml) {
+        return client.resource("---\n" + yaml).create();
+    }
+}
