@@ -59,6 +59,13 @@ spec:
       - serviceAccountName: redisreplicaset-operator
         rules:
         - apiGroups:
+          - ""
+          resources:
+          - nodes
+          verbs:
+          - list
+          - watch
+        - apiGroups:
           - redisreplicaset.io
           resources:
           - redisreplicasets
@@ -233,8 +240,6 @@ spec:
               terminationGracePeriodSeconds: 15
               securityContext:
                 runAsNonRoot: true
-                runAsUser: 10001
-                runAsGroup: 10001
                 seccompProfile:
                   type: RuntimeDefault
               containers:

@@ -50,6 +50,20 @@ final class OlmBundleTest {
     }
 
     @Test
+    void the_operator_may_watch_the_hosts() throws IOException {
+        assertThat(install(Manifests.ofChart("")).at("/spec/clusterPermissions").findValues("resources"))
+                .anyMatch(resources -> resources.toString().contains("\"nodes\""));
+    }
+
+    /// OpenShift admits only the ids that it has given to the namespace.
+    @Test
+    void the_operator_asks_for_no_particular_user() throws IOException {
+        assertThat(install(Manifests.ofChart("")).toString())
+                .contains("\"runAsNonRoot\":true")
+                .doesNotContain("runAsUser", "runAsGroup", "fsGroup");
+    }
+
+    @Test
     void the_image_of_the_bundle_has_its_annotations_as_labels() throws IOException {
         List<String> labels = read("config/olm/metadata/annotations.yaml").path("annotations").properties().stream()
                 .map(each -> "LABEL " + each.getKey() + "=" + each.getValue().asText())
@@ -109,10 +123,14 @@ final class OlmBundleTest {
     /// OLM makes the account, the bindings, and the roles of those who view and edit by itself.
     private static JsonNode install(Manifests chart) {
         ObjectNode install = YAML.createObjectNode().put("strategy", "deployment");
-        install.withArray("/spec/clusterPermissions")
+        ArrayNode rules = install.withArray("/spec/clusterPermissions")
                 .addObject()
                 .put("serviceAccountName", NAME)
-                .set("rules", chart.one("ClusterRole", NAME).path("rules"));
+                .putArray("rules");
+        chart.all("ClusterRoleBinding").stream()
+                .map(binding ->
+                        chart.one("ClusterRole", binding.at("/roleRef/name").asText()))
+                .forEach(role -> role.path("rules").forEach(rules::add));
         install.withArray("/spec/permissions")
                 .addObject()
                 .put("serviceAccountName", NAME)
