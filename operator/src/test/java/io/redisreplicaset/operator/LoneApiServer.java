@@ -83,7 +83,7 @@ public final class LoneApiServer implements AutoCloseable {
     /// Starts one, or says why there is none.
     public static Optional<LoneApiServer> start() throws IOException {
         Optional<Path> etcd = onPath("etcd");
-        Path apiServer = clusterHome().resolve("bin/kube-apiserver");
+        Path apiServer = program("kube-apiserver");
         if (etcd.isEmpty() || !Files.isExecutable(apiServer)) {
             System.out.println("SKIPPED: no etcd on the PATH, or no kube-apiserver under " + clusterHome()
                     + " (make cluster builds it): nothing is tried on a real API server");
@@ -148,6 +148,11 @@ public final class LoneApiServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name + ".log").toFile())
                 .start());
+    }
+
+    /// One of those that are built together with the API server.
+    public static Path program(String name) {
+        return clusterHome().resolve("bin").resolve(name);
     }
 
     private static Path clusterHome() {

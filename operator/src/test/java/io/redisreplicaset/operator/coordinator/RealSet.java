@@ -25,21 +25,29 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Three real nodes and one record of them, for any number of coordinators.
 final class RealSet {
     static final String ID = "2f6c0f3e";
+    private static final String LOOPBACK = "127.0.0.1";
     private static final int NODES = 3;
 
     final MemoryStore store = new MemoryStore();
     private final Path folder;
+    private final String host;
     private final int firstPort;
     private final List<RealNode> nodes = new CopyOnWriteArrayList<>();
     private final Map<String, NodeRole> labels = new ConcurrentHashMap<>();
 
-    private RealSet(Path folder, int firstPort) {
+    private RealSet(Path folder, String host, int firstPort) {
         this.folder = folder;
+        this.host = host;
         this.firstPort = firstPort;
     }
 
     static RealSet start(Path folder) throws IOException {
-        RealSet set = new RealSet(folder, FreePorts.inARow(NODES));
+        return start(folder, LOOPBACK);
+    }
+
+    /// @param host what coordinators know the nodes by. Tests reach them at 127.0.0.1 in any case
+    static RealSet start(Path folder, String host) throws IOException {
+        RealSet set = new RealSet(folder, host, FreePorts.inARow(NODES));
         for (int ordinal = 0; ordinal < NODES; ordinal++) {
             set.nodes.add(set.startNode(ordinal));
         }
@@ -49,7 +57,8 @@ final class RealSet {
 
     private RealNode startNode(int ordinal) throws IOException {
         Path disk = Files.createDirectories(folder.resolve("cache-" + ordinal));
-        return RealNode.start(disk, firstPort + ordinal, ID, "cache-" + ordinal);
+        String[] more = host.equals(LOOPBACK) ? new String[0] : new String[] {"--bind", LOOPBACK, host};
+        return RealNode.start(disk, firstPort + ordinal, ID, "cache-" + ordinal, more);
     }
 
     RealNode node(String name) {
@@ -73,7 +82,7 @@ final class RealSet {
             String name = "cache-" + ordinal;
             present.add(new RuntimeNode(
                     name,
-                    Optional.of(new Address("127.0.0.1", node.port())),
+                    Optional.of(new Address(host, node.port())),
                     false,
                     node.isAlive(),
                     String.valueOf(node.pid()),

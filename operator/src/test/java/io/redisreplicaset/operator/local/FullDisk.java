@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A small file system of its own that can be filled to the last block. Only root may mount one: without that the test
 /// is reported as skipped.
-final class FullDisk implements AutoCloseable {
+public final class FullDisk implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 20;
 
     private final Path folder;
@@ -19,7 +19,7 @@ final class FullDisk implements AutoCloseable {
     }
 
     /// Mounts it, empty for now, on `folder`, which is made where it is not there.
-    static FullDisk at(Path folder) throws IOException {
+    public static FullDisk at(Path folder) throws IOException {
         Files.createDirectories(folder);
         assumeTrue(
                 ends("mount", "-t", "tmpfs", "-o", "size=8m", "tmpfs", folder.toString()),

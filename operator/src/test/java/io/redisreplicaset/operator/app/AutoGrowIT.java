@@ -1,0 +1,62 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.local.FullDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// From a real file system that fills, by way of a real node's report, to the claim in a real API server.
+final class AutoGrowIT {
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+
+    @Test
+    void a_volume_that_fills_is_told_of_and_grows_by_half(@TempDir Path disks) throws IOException {
+        client.resource("""
+                ---
+                {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: filling},
+                 provisioner: example.com/none, allowVolumeExpansion: true}
+                """).create();
+        try (FullDisk _ = FullDisk.at(disks.resolve("cache-0"));
+                OperatedNamespace here = OperatedNamespace.open(client, "filling", disks)) {
+            here.set()
+                    .create("{replicas: 1, persistence:"
+                            + " {enabled: true, size: 8Mi, storageClassName: filling, autoGrow: {maxSize: 1Gi}}}");
+            here.set().awaitRunning();
+            claim().editStatus(claim -> claim.edit()
+                    .withStatus(new PersistentVolumeClaimStatusBuilder()
+                            .withPhase("Bound")
+                            .addToCapacity("storage", new Quantity("8Mi"))
+                            .build())
+                    .build());
+            assertThat(here.told("DiskFilling")).isEmpty();
+
+            Files.write(disks.resolve("cache-0/ballast"), new byte[7 << 20]);
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(claim().require().getSpec().getResources().getRequests())
+                        .containsEntry("storage", new Quantity("12Mi"));
+                assertThat(here.told("DiskFilling")).containsExactly("85 % full or more: data-cache-0");
+            });
+        }
+    }
+
+    private Resource<PersistentVolumeClaim> claim() {
+        return client.persistentVolumeClaims().inNamespace("filling").withName("data-cache-0");
+    }
+}

@@ -1,0 +1,83 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.LoneApiServer;
+import io.redisreplicaset.operator.api.Phase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The set's budget meets what a drain does. Real API server, real nodes, and Kubernetes' own controller of budgets,
+/// which has to learn the number of pods from the set's scale.
+final class EvictionIT {
+    private static final String NAMESPACE = "drained";
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    @Test
+    void one_pod_may_be_evicted_and_the_next_only_when_that_one_is_back(@TempDir Path folder) throws IOException {
+        Process controller = budgetController(folder);
+        try (OperatedNamespace here = OperatedNamespace.open(SERVER.client(), NAMESPACE, folder);
+                KubernetesClient drain = withoutRetries()) {
+            OperatedSet set = here.set();
+            set.create("{replicas: 3}");
+            set.awaitRunning();
+            String master = set.master();
+            List<String> replicas = set.roles().keySet().stream()
+                    .filter(name -> !name.equals(master))
+                    .toList();
+            // So that the evicted pod stays away for as long as the test needs.
+            set.patch("{paused: true}");
+            await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
+
+            await().atMost(PATIENCE).until(() -> evict(drain, replicas.getFirst()));
+            assertThat(evict(drain, replicas.getLast())).isFalse();
+            assertThat(evict(drain, master)).isFalse();
+
+            set.patch("{paused: false}");
+            await().atMost(PATIENCE).until(() -> evict(drain, master));
+        } finally {
+            controller.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static boolean evict(KubernetesClient drain, String pod) {
+        return drain.pods().inNamespace(NAMESPACE).withName(pod).evict();
+    }
+
+    /// A refused eviction is an answer, and no reason to ask again.
+    private static KubernetesClient withoutRetries() {
+        return new KubernetesClientBuilder()
+                .withConfig(new ConfigBuilder(SERVER.client().getConfiguration())
+                        .withRequestRetryBackoffLimit(0)
+                        .build())
+                .build();
+    }
+
+    private static Process budgetController(Path folder) throws IOException {
+        // It learns of kinds when it starts, and then only twice a minute.
+        CommittedCrd.apply(SERVER.client(), CommittedCrd.read());
+        Path kubeconfig = Kubectl.of(SERVER.client().getConfiguration(), NAMESPACE, folder)
+                .kubeconfig();
+        return new ProcessBuilder(
+                        LoneApiServer.program("kube-controller-manager").toString(),
+                        "--kubeconfig=" + kubeconfig,
+                        "--controllers=disruption",
+                        "--leader-elect=false",
+                        "--secure-port=0")
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("controller.log").toFile())
+                .start();
+    }
+}
