@@ -73,7 +73,8 @@ final class UpgradeIT {
             assertThat(set.status().revision()).isEqualTo(before.revision());
             assertThat(set.status().voters()).isEqualTo(before.voters());
             assertTheDataAreThere(set);
-            if (PREVIOUS.isPresent()) {
+            // A recording is of the set as the release made it.
+            if (PREVIOUS.isPresent() || Recording.inTheMaking().isEmpty()) {
                 kubelet.startsFromNowOn(RealNode.PROGRAM);
                 rollToTodaysNodes(set);
             }
@@ -156,13 +157,18 @@ final class UpgradeIT {
 
     /// For a while nodes of both releases are one set.
     private static void rollToTodaysNodes(OperatedSet set) throws IOException {
-        try (OperatorProcess _ = operator(set, NEW_IMAGE)) {
-            await().atMost(PATIENCE.multipliedBy(2))
-                    .untilAsserted(() -> assertThat(pods(set))
-                            .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                            .containsExactly(NEW_IMAGE, NEW_IMAGE, NEW_IMAGE));
-            set.awaitRunning();
-            assertTheDataAreThere(set);
+        try (CountingWriter writer = new CountingWriter(() -> ask(set, "INCR", "counted"))) {
+            writer.assertNoneIsLost();
+            try (OperatorProcess _ = operator(set, NEW_IMAGE)) {
+                await().atMost(PATIENCE.multipliedBy(2))
+                        .untilAsserted(() -> assertThat(pods(set))
+                                .map(pod ->
+                                        pod.getSpec().getContainers().getFirst().getImage())
+                                .containsExactly(NEW_IMAGE, NEW_IMAGE, NEW_IMAGE));
+                set.awaitRunning();
+                writer.assertNoneIsLost();
+                assertTheDataAreThere(set);
+            }
         }
     }
 

@@ -1,0 +1,57 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/// An application that increments a counter wherever the master is, and goes on after errors. A write whose reply was
+/// lost may have counted, so a number may be left out; but one that comes again shows an acknowledged write that is
+/// gone.
+final class CountingWriter implements AutoCloseable {
+    private static final Duration PACE = Duration.ofMillis(20);
+
+    private final AtomicLong highest = new AtomicLong();
+    private final Thread thread;
+    private volatile String loss = "";
+    private volatile boolean isOver;
+
+    /// @param increment gives the reply to one INCR
+    CountingWriter(Callable<String> increment) {
+        thread = Thread.ofPlatform().name("counter").start(() -> {
+            while (!isOver) {
+                count(increment);
+                LockSupport.parkNanos(PACE.toNanos());
+            }
+        });
+    }
+
+    private void count(Callable<String> increment) {
+        try {
+            long reply = Long.parseLong(increment.call());
+            if (reply <= highest.get()) {
+                loss = reply + " after " + highest.get();
+            }
+            highest.set(reply);
+        } catch (Exception | AssertionError notAcknowledged) {
+            // The master is changing.
+        }
+    }
+
+    /// Waits for one more acknowledged write.
+    void assertNoneIsLost() {
+        long before = highest.get();
+        await().atMost(PATIENCE).until(() -> highest.get() != before);
+        assertThat(loss).as("a number that came again").isEmpty();
+    }
+
+    @Override
+    public void close() {
+        isOver = true;
+        await().atMost(PATIENCE).until(() -> !thread.isAlive());
+    }
+}
