@@ -5,6 +5,7 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.topology.Action;
 import java.io.PrintStream;
 import java.time.InstantSource;
@@ -23,6 +24,7 @@ final class PlainDisplay implements Display {
     private List<Object> lastRow = List.of();
     private List<List<Object>> lastNodes = List.of();
     private boolean hasHeader;
+    private boolean headerHasSource;
 
     PlainDisplay(PrintStream out, InstantSource clock, ZoneId zone) {
         this.out = out;
@@ -49,7 +51,9 @@ final class PlainDisplay implements Display {
         if (!row.equals(lastRow)) {
             lastRow = row;
             List<String> lines = SetColumns.set(set, clock.instant());
-            print(hasHeader ? lines.subList(1, lines.size()) : lines);
+            boolean hasSource = set.getStatus().source() != null;
+            print(hasHeader && headerHasSource == hasSource ? lines.subList(1, lines.size()) : lines);
+            headerHasSource = hasSource;
             hasHeader = true;
         }
         if (isAtRest(set)) {
@@ -72,6 +76,7 @@ final class PlainDisplay implements Display {
     /// Ages differ at each look and are no change.
     private static List<Object> withoutAges(RedisReplicaSet set) {
         RedisReplicaSetStatus status = set.getStatus();
+        SourceStatus source = status.source();
         return List.of(
                 set.getSpec().replicas(),
                 status.readyReplicas(),
@@ -79,7 +84,8 @@ final class PlainDisplay implements Display {
                 orEmpty(status.phase()),
                 status.epoch(),
                 set.getSpec().durability(),
-                set.getSpec().topology());
+                set.getSpec().topology(),
+ source == null ? "" : List.of(orEmpty(source.state()), orEmpty(source.lagSeconds())));
     }
 
     private void showNodes(RedisReplicaSetStatus status, List<String> nodeLines) {

@@ -8,9 +8,12 @@ import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.text.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SetColumns {
     private static final List<String> SET_HEADER = List.of(
             "NAME", "REPLICAS", "READY", "MASTER", "PHASE", "AGE", "EPOCH", "DURABILITY", "TOPOLOGY", "LAST-FAILOVER");
+    private static final List<String> SOURCE_HEADER = List.of("SOURCE", "SOURCE-LAG");
     private static final List<String> NODE_HEADER = List.of("NODE", "ROLE", "UPSTREAM", "READY", "LINK", "PORT", "PID");
 
     private static final long MINUTE = 60;
@@ -30,15 +34,26 @@ final class SetColumns {
 
     private SetColumns() {}
 
+    /// The columns of a source stand only where there is one: the others are as wide as a terminal.
     static List<String> set(RedisReplicaSet set, Instant now) {
+        List<String> header = new ArrayList<>(SET_HEADER);
+        List<String> row = new ArrayList<>(row(set, now));
+        SourceStatus source = set.getStatus().source();
+        if (source != null) {
+            SourceState state = source.state();
+            header.addAll(SOURCE_HEADER);
+            row.addAll(List.of(state == null ? "" : state.word(), Objects.toString(source.lagSeconds(), "")));
+        }
+        return Table.lines(header, List.of(row));
+    }
+
+    private static List<String> row(RedisReplicaSet set, Instant now) {
         RedisReplicaSetStatus status = set.getStatus();
         Phase phase = status.phase();
         LastFailoverStatus last = status.lastFailover();
         Durability durability =
                 Objects.requireNonNullElse(status.durability(), set.getSpec().durability());
-        return Table.lines(
-                SET_HEADER,
-                List.of(List.of(
+        return List.of(
                         set.getMetadata().getName(),
                         String.valueOf(set.getSpec().replicas()),
                         String.valueOf(status.readyReplicas()),
@@ -48,7 +63,7 @@ final class SetColumns {
                         String.valueOf(status.epoch()),
                         durability.word(),
                         capitalized(set.getSpec().topology().type().name()),
-                        last == null ? "" : age(last.at(), now))));
+                        last == null ? "" : age(last.at(), now));
     }
 
     /// @param port of a node, by its name

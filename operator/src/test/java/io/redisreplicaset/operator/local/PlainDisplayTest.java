@@ -9,6 +9,8 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SourceState;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.topology.Action;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,6 +60,24 @@ final class PlainDisplayTest {
                         "  cache-0   master               true           7010   100",
                         "  cache-1   replica   cache-0    true    up     7011   101",
                         "  cache-2   replica   cache-1    true    up     7012   102");
+    }
+
+    @Test
+    void a_source_brings_its_columns_and_a_row_for_each_change_of_them() {
+        show(LocalPicture.running(TEN));
+
+        assertThat(linesOf(() -> show(with(new SourceStatus(SourceState.COPYING, null, "abc")))))
+                .satisfiesExactly(
+                        header -> assertThat(header).endsWith("LAST-FAILOVER   SOURCE    SOURCE-LAG"),
+                        row -> assertThat(row).endsWith(" Copying"));
+        assertThat(linesOf(() -> show(with(new SourceStatus(SourceState.FOLLOWING, 5L, "abc")))))
+                .satisfiesExactly(row -> assertThat(row).endsWith(" Following   5"));
+    }
+
+    private static RedisReplicaSet with(SourceStatus source) {
+        RedisReplicaSet set = LocalPicture.running(TEN);
+        set.setStatus(set.getStatus().toBuilder().source(source).build());
+        return set;
     }
 
     @Test
