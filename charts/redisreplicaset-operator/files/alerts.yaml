@@ -95,6 +95,13 @@ groups:
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} does not keep up with its source."
           runbook_url: RUNBOOK.md#rrssourcebehind
+      - alert: RrsSetYielded
+        expr: max by (namespace, redisreplicaset_io_set) (rrs_node_source_yielded) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} has yielded to another set, and takes no writes."
+          runbook_url: RUNBOOK.md#rrssetyielded
       - alert: RrsLinkDown
         expr: rrs_node_replication_link_down_seconds > 60
         for: 4m

@@ -174,6 +174,7 @@ final class Admin implements EnginePart {
                 .flatMap(present -> present.member().source())
                 .map(report -> new NodeView.Source(
                         report.stage() != SourceStage.CUT_OVER,
+                        report.stage() == SourceStage.YIELDED,
                         report.stage().needsSource() && !report.link().isWell(),
                         report.link().lagBytes(),
                         report.link().lagMillis()))

@@ -120,6 +120,10 @@ final class NodeMetrics {
                 "1 on the master of a set that follows a source, or has yielded to another set.",
                 now -> truth(now.isReadOnly()));
         source.gauge(
+                "rrs.node.source.yielded",
+                "1 on the master of a set that has yielded its writes to another set.",
+                now -> truth(now.hasYielded()));
+        source.gauge(
                 "rrs.node.source.failing",
                 "1 on a master that is to follow a source, and does not.",
                 now -> truth(now.isFailing()));

@@ -52,8 +52,8 @@ record NodeView(
     ///
     /// @param isReadOnly the set follows one, or has yielded to another set
     /// @param isFailing it is to follow one, and does not
-    record Source(boolean isReadOnly, boolean isFailing, long lagBytes, long lagMillis) {
-        static final Source NONE = new Source(false, false, 0, 0);
+    record Source(boolean isReadOnly, boolean hasYielded, boolean isFailing, long lagBytes, long lagMillis) {
+        static final Source NONE = new Source(false, false, false, 0, 0);
     }
 
     /// Before the first tick.

@@ -99,6 +99,13 @@ final class MonitoringIT {
                                 .isEmpty());
     }
 
+    /// RrsWritesClosed is silent for a set that is read-only on purpose.
+    @Test
+    void a_set_that_has_yielded_is_told_of() {
+        assertThat(alerts())
+                .anySatisfy(alert -> assertThat(alert.path("expr").asText()).contains("rrs_node_source_yielded"));
+    }
+
     @Test
     void the_dashboard_asks_only_for_what_is_exported() throws IOException {
         JsonNode dashboard = new JsonMapper()
