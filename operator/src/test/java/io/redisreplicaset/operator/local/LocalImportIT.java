@@ -49,9 +49,13 @@ final class LocalImportIT {
             set.save(spec(1, redis.port(), "replace-data: '" + dataName(set) + "'"));
             awaitReply(set, "(nil) 1", "MGET", "ours", "theirs");
             awaitState(set, SourceState.FOLLOWING);
+            assertThat(NodeTalk.ask(set.port(), "INFO", "replication"))
+                    .contains("role:slave", "master_port:" + redis.port(), "master_link_status:up");
+            assertThat(NodeTalk.ask(set.port(), "ROLE")).startsWith("slave 127.0.0.1 " + redis.port() + " connected");
 
             redis.killAndStart();
             awaitState(set, SourceState.DIVERGED);
+            assertThat(NodeTalk.ask(set.port(), "INFO", "replication")).contains("master_link_status:down");
             redis.kill();
             set.awaitPrinted("can't be reached");
             set.save(RunningSet.spec(1));

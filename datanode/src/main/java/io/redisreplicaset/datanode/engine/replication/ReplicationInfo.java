@@ -29,6 +29,7 @@ final class ReplicationInfo {
     private final UpstreamFollower follower;
     private final Failover failover;
     private final BooleanSupplier isMaster;
+    private Optional<UpstreamFollower> ofSource = Optional.empty();
 
     /// @param isMaster false for a member of a set that is not its master, even where it follows nobody: a client
     ///     that looks for a master must not find one here
@@ -45,6 +46,15 @@ final class ReplicationInfo {
         this.follower = follower;
         this.failover = failover;
         this.isMaster = isMaster;
+    }
+
+    /// The master of a set follows no node of the set: its upstream, if it has one, is the source.
+    void showSource(Optional<UpstreamFollower> link) {
+        ofSource = link;
+    }
+
+    private UpstreamFollower shown() {
+        return ofSource.orElse(follower);
     }
 
     void describe(InfoReport.Lines lines) {
@@ -65,14 +75,14 @@ final class ReplicationInfo {
     }
 
     private void upstream(InfoReport.Lines lines, long nowNanos) {
-        UpstreamLink link = follower.link();
+        UpstreamLink link = shown().link();
         Settings settings = core.settings();
         lines.add("master_host", link.host())
                 .add("master_port", link.port())
                 .add("master_link_status", link.isConnected() ? "up" : "down")
                 .add("master_last_io_seconds_ago", link.isConnected() ? secondsAgo(link, nowNanos) : -1)
                 .add("master_sync_in_progress", link.state().isTransfer())
-                .add("slave_read_repl_offset", lineage.offset() + follower.pendingBytes())
+                .add("slave_read_repl_offset", lineage.offset() + shown().pendingBytes())
                 .add("slave_repl_offset", lineage.offset());
         if (link.state().isTransfer()) {
             transfer(lines, secondsAgo(link, nowNanos));
@@ -91,7 +101,7 @@ final class ReplicationInfo {
     }
 
     private void transfer(InfoReport.Lines lines, long lastIoSecondsAgo) {
-        SnapshotReader snapshot = follower.snapshot();
+        SnapshotReader snapshot = shown().snapshot();
         long total = snapshot == null ? 0 : snapshot.bytesExpected();
         long read = snapshot == null ? 0 : snapshot.bytesRead();
         lines.add("master_sync_total_bytes", total)
@@ -134,7 +144,7 @@ final class ReplicationInfo {
 
     void role(RespWriter reply) {
         if (!isMaster.getAsBoolean()) {
-            UpstreamLink link = follower.link();
+            UpstreamLink link = shown().link();
             reply.array(5);
             reply.bulk("slave");
             reply.bulk(link.host());

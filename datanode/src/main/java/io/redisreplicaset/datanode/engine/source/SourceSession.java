@@ -21,6 +21,7 @@ final class SourceSession implements SourceLine.Listener {
     private static final long QUESTION_PERIOD_NANOS = 1_000_000_000;
 
     private final EngineCore core;
+    private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
     private final SourceIntake intake;
@@ -43,12 +44,14 @@ final class SourceSession implements SourceLine.Listener {
             SourceAccess access,
             UpstreamConnection.Connector connector) {
         this.core = core;
+        this.ports = ports;
         this.member = member;
         this.access = access;
         this.intake = new SourceIntake(core, ports, member, access, () -> info);
         this.follower = new UpstreamFollower(core, ports.engine(), member.history(), connector, intake);
         this.line = new SourceLine(core, access, connector, this);
         this.lag = new SourceLag(core.clock().nanos());
+        ports.showLink().accept(Optional.of(follower));
     }
 
     /// Nothing is left to be done or said.
@@ -59,6 +62,7 @@ final class SourceSession implements SourceLine.Listener {
     /// Nothing more comes from the source. It is still told what it has to hear, if it listens.
     void leave() {
         isLeaving = true;
+        ports.showLink().accept(Optional.empty());
         follower.unfollow();
         cancelCutover();
     }
