@@ -91,6 +91,10 @@ public final class Cutover {
         this.notBeforeNanos = nowNanos;
     }
 
+    public boolean fences() {
+        return fences;
+    }
+
     public Stage stage() {
         return stage;
     }

@@ -27,6 +27,7 @@ final class SourceReportReader {
                 map.text("sourceError", ""),
                 inSteps(map.whole("sourceLagMs", 0) / 1000),
                 word(map, "cutover", SourceReport.Cutover.class),
+                map.text("cutoverKind", ""),
                 map.text("cutoverNote", ""),
                 replicationId.substring(0, Math.min(replicationId.length(), DATA_NAME_CHARS)));
     }

@@ -74,14 +74,7 @@ final class CutoverCommand implements Callable<Integer> {
         if (source.state() != SourceState.FOLLOWING && source.state() != SourceState.CUTTING_OVER) {
             throw new PluginProblem("wanted a set that follows its source. " + sentence(set));
         }
-        String how = isUnfenced ? SourceWish.UNFENCED : SourceWish.SAFE;
-        String asked = set.getMetadata().getAnnotations().getOrDefault(SourceWish.CUTOVER, how);
-        if (source.state() == SourceState.CUTTING_OVER && !asked.equals(how)) {
-            // The attempt would go on as it began, and pass for the other kind.
-            throw new PluginProblem("a cut-over of the kind '" + asked + "' is under way: take the annotation "
-                    + SourceWish.CUTOVER + " away first");
-        }
-        return how;
+        return isUnfenced ? SourceWish.UNFENCED : SourceWish.SAFE;
     }
 
     /// The operator takes the annotation away when no failover can undo the cut-over, or when it has given up.

@@ -93,6 +93,10 @@ public record SourcePlanner(SourceWish wish, SourceReport report, boolean holdsD
         if (report.stage() == Stage.YIELDED || wish.source().isEmpty()) {
             return fail("the set follows no source, and only " + SourceWish.FORCE + report.dataName() + " opens it");
         }
+        if (!report.cutoverKind().isEmpty() && !report.cutoverKind().equals(how)) {
+            // The attempt must not go on as it began, and pass for the kind that is wanted now.
+            return isLinked() ? Order.of("CUTOVER", how) : Order.of("CUTOVER", "cancel");
+        }
         return switch (report.cutover()) {
             case NONE ->
                 isLinked() && report.link() != SourceReport.Link.NONE

@@ -6,6 +6,7 @@ package io.redisreplicaset.operator.topology;
 /// @param token of the access that it was given; empty for none
 /// @param error empty where nothing is amiss
 /// @param lagSeconds in coarse steps: each of them is written to the set's resource
+/// @param cutoverKind the word with which the attempt was asked for; empty without one
 /// @param note what the cut-over waits for, why it has failed, or how it went
 /// @param dataName by which a person gives up the data that it holds now
 public record SourceReport(
@@ -16,11 +17,12 @@ public record SourceReport(
         String error,
         long lagSeconds,
         Cutover cutover,
+        String cutoverKind,
         String note,
         String dataName) {
     /// Of a node that is no master.
     public static final SourceReport NONE =
-            new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "");
+            new SourceReport(Stage.NONE, false, "", Link.NONE, "", 0, Cutover.NONE, "", "", "");
 
     /// What stands in the set's history.
     public enum Stage {

@@ -27,6 +27,7 @@ final class SourcePlannerTest {
     private Optional<String> replace = Optional.empty();
     private Stage stage = Stage.FOLLOWING;
     private Cutover attempt = Cutover.NONE;
+    private String kind = "";
     private String token = "token";
     private boolean isSettled = true;
     private boolean holdsData = true;
@@ -36,7 +37,7 @@ final class SourcePlannerTest {
     }
 
     private SourceReport report() {
-        return new SourceReport(stage, isSettled, token, Link.UP, "", 0, attempt, "it is slow", "abc");
+        return new SourceReport(stage, isSettled, token, Link.UP, "", 0, attempt, kind, "it is slow", "abc");
     }
 
     private SourcePlan plan() {
@@ -100,10 +101,23 @@ final class SourcePlannerTest {
     @EnumSource(names = {"WAITING", "HOLDING", "FENCING"})
     void an_operator_that_finds_a_cut_over_under_way_leaves_it_alone_while_it_is_wanted(Cutover found) {
         attempt = found;
+        kind = "safe";
         cutover = Optional.of("safe");
         assertThat(plan()).isEqualTo(REST);
 
         cutover = Optional.empty();
+        assertThat(plan()).isEqualTo(Order.of("CUTOVER", "cancel"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAITING", "FAILED"})
+    void an_attempt_of_the_other_kind_gives_way(Cutover found) {
+        attempt = found;
+        kind = "unfenced";
+        cutover = Optional.of("safe");
+        assertThat(plan()).isEqualTo(Order.of("CUTOVER", "safe"));
+
+        access = Optional.of(new SourceAccess.Lacking("Secret old has no key password"));
         assertThat(plan()).isEqualTo(Order.of("CUTOVER", "cancel"));
     }
 

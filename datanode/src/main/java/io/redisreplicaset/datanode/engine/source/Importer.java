@@ -140,6 +140,7 @@ public final class Importer implements EnginePart {
                         session.map(present -> present.link(core.clock().nanos()))
                                 .orElse(SourceReport.Link.NONE),
                         session.map(SourceSession::cutoverStage).orElse("none"),
+                        session.map(SourceSession::cutoverKind).orElse(""),
                         note()));
     }
 

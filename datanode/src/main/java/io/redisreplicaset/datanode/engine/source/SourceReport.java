@@ -8,10 +8,11 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 ///
 /// @param token of the access that it was given; empty for none
 /// @param cutover the stage of the attempt in lower case, or `none`
+/// @param cutoverKind `safe` or `unfenced`; empty without an attempt
 public record SourceReport(
-        SourceStage stage, boolean isSettled, String token, Link link, String cutover, String cutoverNote) {
+        SourceStage stage, boolean isSettled, String token, Link link, String cutover, String cutoverKind, String cutoverNote) {
     /// As many as [#write] writes.
-    public static final int FIELDS = 9;
+    public static final int FIELDS = 10;
 
     /// A source may say anything, and it is passed on to people.
     private static final int MOST_ERROR_CHARS = 400;
@@ -36,6 +37,7 @@ public record SourceReport(
         whole(reply, "sourceLagBytes", link.lagBytes());
         whole(reply, "sourceLagMs", link.lagMillis());
         text(reply, "cutover", cutover);
+        text(reply, "cutoverKind", cutoverKind);
         text(reply, "cutoverNote", cutoverNote);
     }
 

@@ -159,9 +159,10 @@ final class SourceSession implements SourceLine.Listener {
 
     // ------------------------------------------------------------------ the cut-over
 
-    /// Begins one, unless there is one already.
+    /// Begins one, unless there is one of this kind already. One of the other kind ends.
     void cutOver(boolean fences) {
-        if (cutover.isEmpty()) {
+        if (cutover.filter(attempt -> attempt.fences() == fences).isEmpty()) {
+            cancelCutover();
             cutover = Optional.of(new Cutover(fences, core.clock().nanos()));
         }
     }
@@ -200,6 +201,10 @@ final class SourceSession implements SourceLine.Listener {
     String cutoverStage() {
         return cutover.map(attempt -> attempt.stage().name().toLowerCase(Locale.ROOT))
                 .orElse("none");
+    }
+
+    String cutoverKind() {
+        return cutover.map(attempt -> attempt.fences() ? "safe" : "unfenced").orElse("");
     }
 
     /// What the cut-over waits for, why it has failed, or how it went.
