@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// while the attempt can still be given up.
 ///
 /// **A fence is never taken back.** This node may have been deposed without knowing it, and its successor may have
-/// opened writes. So from FENCING on an attempt only goes forward, and any later master can make it again.
+/// opened writes. So from FENCING on an attempt only goes forward, and any later master can make it again. An
+/// attempt that finds the source closed begins there: to give up would leave both sides without writes.
 ///
 /// **The fence is `min-replicas-to-write`, not `REPLICAOF`.** The source keeps its data and stays a master: it still
 /// serves the rest of its stream when the link, or this node, is lost in the midst.
@@ -43,7 +44,7 @@ public final class Cutover {
     /// A lag of 0 would switch the rule off.
     static final List<List<String>> FENCE = List.of(
             List.of("CONFIG", "SET", "min-replicas-max-lag", "10"),
-            List.of("CONFIG", "SET", "min-replicas-to-write", "1000000"));
+            List.of("CONFIG", "SET", SourceInfo.FENCE_SETTING, SourceInfo.FENCE_VALUE));
 
     /// The setting of one node would end with its mastership.
     static final List<List<String>> FENCE_OF_A_SET = List.of(List.of("REPLICASET", "YIELD"));
@@ -79,6 +80,7 @@ public final class Cutover {
     private boolean isOfSet;
     private boolean mayBeFenced;
     private boolean mayBePaused;
+    private SourceInfo.Scripts scripts = SourceInfo.Scripts.OBEY_FENCE;
     private long notBeforeNanos;
     private long heldSinceNanos;
     private @Nullable SourcePosition target;
@@ -106,10 +108,13 @@ public final class Cutover {
 
     /// How it went, at the moment at which the set opens.
     public String outcome(long nowNanos) {
-        return fences
-                ? "no write was lost, writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000)
-                        + " ms, and the source refuses them from now on"
-                : "all that the source held is here, and it was not closed for writes";
+        if (!fences) {
+            return "all that the source held is here, and it was not closed for writes";
+        }
+        return "no write was lost, writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000)
+                + " ms, and the source refuses them "
+                + "from now on"
+                + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
     }
 
     /// @param canAsk the connection to the source is there, and free
@@ -147,8 +152,7 @@ public final class Cutover {
 
     private void advance(long nowNanos) {
         if (stage == Stage.HOLDING) {
-            stage = Stage.FENCING;
-            note = "the source has not confirmed that it is closed";
+            beginFencing();
         } else if (nowNanos - targetSinceNanos <= REHEARSAL_NANOS) {
             stage = Stage.HOLDING;
             note = "the last writes are on their way";
@@ -156,9 +160,14 @@ public final class Cutover {
         }
     }
 
+    private void beginFencing() {
+        stage = Stage.FENCING;
+        note = "the source has not confirmed that it is closed";
+    }
+
     private Step ask(Held held) {
         Step step = switch (stage) {
-            case WAITING -> held.position().isPresent() ? new Step.Ask(List.of()) : new Step.Wait();
+            case WAITING -> held.position().isPresent() ? new Step.Ask(fences ? SourceInfo.SURVEY : List.of()) : new Step.Wait();
             case HOLDING -> new Step.Ask(List.of(PAUSE));
             case FENCING -> new Step.Ask(isOfSet ? FENCE_OF_A_SET : FENCE);
             case FAILED -> new Step.Wait();
@@ -183,9 +192,19 @@ public final class Cutover {
             hinder("the source can't be closed for writes: " + refusal.get(), nowNanos);
             return;
         }
-        mayBeFenced |= isFencing;
+        boolean isSurvey = fences && stage == Stage.WAITING;
+        mayBeFenced |= isFencing || (isSurvey && info.isClosed());
+        scripts = isSurvey ? info.scripts() : scripts;
         if (!info.isMaster()) {
             hinder("the source is a replica, and writes would go on at its master", nowNanos);
+        } else if (scripts == SourceInfo.Scripts.PASS_FENCE) {
+            hinder(
+                    "the source has scripts, and a Redis before 7.0 can't be closed for their writes. Stop those who run"
+                            + " them and SCRIPT FLUSH, or stop all writers and cut over unfenced",
+                    nowNanos);
+        } else if (isSurvey && mayBeFenced) {
+            heldSinceNanos = nowNanos;
+            beginFencing();
         } else if (isFencing && isOfSet && !info.hasYielded()) {
             note = "too few nodes of the source know that it is closed";
             askAgain(nowNanos + (nowNanos - heldSinceNanos > HOLD_NANOS ? RETRY_NANOS : POLL_NANOS));

@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.membership.SourcePosition;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.source.Cutover.Stage;
 import io.redisreplicaset.datanode.source.Cutover.Step;
+import io.redisreplicaset.datanode.source.SourceInfo.Scripts;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ final class CutoverTest {
     private static final ReplicationId ID = new ReplicationId("a".repeat(40));
     private static final Step WAIT = new Step.Wait();
     private static final Step OPEN = new Step.Open();
-    private static final Step PROBE = new Step.Ask(List.of());
+    private static final Step PROBE = new Step.Ask(SourceInfo.SURVEY);
     private static final Step PAUSE = new Step.Ask(List.of(Cutover.PAUSE));
     private static final Step FENCE = new Step.Ask(Cutover.FENCE);
 
@@ -23,6 +24,8 @@ final class CutoverTest {
     private boolean isMaster = true;
     private boolean isSet;
     private boolean hasYielded;
+    private boolean isClosed;
+    private Scripts scripts = Scripts.OBEY_FENCE;
 
     private Step holding(long offset) {
         return holding(offset, offset);
@@ -38,7 +41,7 @@ final class CutoverTest {
     }
 
     private SourceInfo info(ReplicationId id, long offset) {
-        return new SourceInfo(isMaster, new SourcePosition(id, offset), Optional.empty(), isSet, hasYielded);
+        return new SourceInfo(isMaster, new SourcePosition(id, offset), Optional.empty(), isSet, hasYielded, isClosed, scripts);
     }
 
     private void untilPaused() {
@@ -133,6 +136,42 @@ final class CutoverTest {
     }
 
     @Test
+    void an_attempt_that_finds_the_source_closed_is_never_given_up() {
+        isClosed = true;
+        holding(10);
+        sourceEndsAt(20);
+        assertThat(holding(10)).isEqualTo(FENCE);
+
+        cutover.answered(Optional.of("NOPERM"), info(ID, 20), now);
+        cutover.lost("the link is cut", now);
+        now += 100 * Cutover.HOLD_NANOS;
+
+        assertThat(holding(20)).isEqualTo(FENCE);
+    }
+
+    @Test
+    void a_source_whose_scripts_would_write_on_is_not_touched() {
+        scripts = Scripts.PASS_FENCE;
+        holding(10);
+        sourceEndsAt(10);
+
+        assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
+        assertThat(cutover.note()).contains("before 7.0", "unfenced");
+        assertThat(cutover.lastWords(false)).isEmpty();
+    }
+
+    @Test
+    void of_an_old_source_without_scripts_it_says_that_one_could_write() {
+        scripts = Scripts.WOULD_PASS_FENCE;
+        untilPaused();
+        scripts = Scripts.OBEY_FENCE;
+        sourceEndsAt(20);
+
+        assertThat(holding(20)).isEqualTo(FENCE);
+        assertThat(cutover.outcome(now)).endsWith("A script could still write there");
+    }
+
+    @Test
     void nothing_is_taken_over_from_a_replica() {
         isMaster = false;
         holding(10);
@@ -157,7 +196,7 @@ final class CutoverTest {
     @Test
     void without_a_fence_it_catches_up_and_tells_the_source_nothing() {
         cutover = new Cutover(false, 0);
-        assertThat(holding(10)).isEqualTo(PROBE);
+        assertThat(holding(10)).isEqualTo(new Step.Ask(List.of()));
         sourceEndsAt(20);
 
         assertThat(holding(10)).isEqualTo(WAIT);

@@ -9,6 +9,7 @@ import io.redisreplicaset.operator.UnixSignal;
 import io.redisreplicaset.operator.api.SourceState;
 import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.node.NodeTalk;
+import io.redisreplicaset.operator.node.NodeConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,32 @@ final class LocalImportIT {
 
             set.save(spec(1, redis.port(), "cutover: 'force:" + dataName(set) + "'"));
             awaitReply(set, "2", "INCR", "theirs");
+        }
+    }
+
+    @Test
+    void a_cut_over_that_is_changed_to_safe_closes_the_source_and_one_that_finds_it_closed_does_not_give_up()
+            throws IOException {
+        try (RealRedis redis = new RealRedis(folder.resolve("redis"), FreePorts.inARow(1))) {
+            RunningSet set = start("set", spec(1, redis.port()));
+            awaitState(set, SourceState.FOLLOWING);
+            redis.ask("ACL", "SETUSER", "default", "-psync", "-sync");
+            redis.ask("CLIENT", "KILL", "TYPE", "replica");
+            awaitState(set, SourceState.FAILING);
+
+            set.save(spec(1, redis.port(), "cutover: unfenced"));
+            awaitStatusOfNode(set, "cutover waiting cutoverKind unfenced");
+            set.save(spec(1, redis.port(), "cutover: safe"));
+            awaitStatusOfNode(set, "cutover waiting cutoverKind safe");
+
+            // As a master leaves it that is lost behind its fence. And this attempt is hindered too.
+            redis.ask("CONFIG", "SET", "min-replicas-to-write", "1000000");
+            redis.ask("ACL", "SETUSER", "default", "+psync", "-config|set");
+            awaitStatusOfNode(set, "cutover fencing cutoverKind safe cutoverNote the source can't be closed");
+
+            redis.ask("ACL", "SETUSER", "default", "+config|set");
+            set.awaitPrinted("no write was lost");
+            awaitReply(set, "OK", "SET", "open", "1");
         }
     }
 
@@ -141,6 +168,17 @@ final class LocalImportIT {
         set.awaitThat(state.word(), () -> {
             SourceStatus source = set.status().source();
             return source != null && source.state() == state;
+        });
+    }
+
+    private static void awaitStatusOfNode(RunningSet set, String words) {
+        set.awaitThat(words, () -> {
+            try (NodeConnection open = NodeConnection.open(
+                    "127.0.0.1", set.nodePort("cache-0"), List.of(set.password()), RunningSet.PATIENCE)) {
+                return NodeTalk.ask(open, "REPLICASET", "STATUS").contains(words);
+            } catch (IOException notYet) {
+                return false;
+            }
         });
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,8 +138,7 @@ final class SourceLine {
             }
             SourceInfo info;
             try {
-                info = SourceInfo.parse(replies.get(awaited - 2).asText() + "\n"
-                        + replies.getLast().asText());
+                info = SourceInfo.parse(replies.stream().map(Attempt::lines).collect(Collectors.joining("\n")));
             } catch (IllegalArgumentException useless) {
                 lose(access + ": " + useless.getMessage());
                 return;
@@ -147,6 +147,13 @@ final class SourceLine {
             replies.clear();
             awaited = 0;
             listener.answered(refusal, info);
+        }
+
+        /// A setting reads like a line of INFO.
+        private static String lines(RespValue reply) {
+            return reply instanceof RespValue.Sequence(List<RespValue> nameAndValue)
+                    ? nameAndValue.stream().map(RespValue::asText).collect(Collectors.joining(":"))
+                    : reply.asText();
         }
 
         private boolean isLoginRefused() {

@@ -1,0 +1,38 @@
+package io.redisreplicaset.datanode.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.source.SourceInfo.Scripts;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SourceInfoTest {
+    private static SourceInfo saying(String... lines) {
+        return SourceInfo.parse(
+                String.join("\r\n", lines) + "\r\nmaster_replid:" + "a".repeat(40) + "\r\nmaster_repl_offset:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "6.2.6, 1, PASS_FENCE",
+        "6.2.6, 0, WOULD_PASS_FENCE",
+        "5.0.14, 3, PASS_FENCE",
+        "7.0.0, 1, OBEY_FENCE",
+        "10.0.0, 1, OBEY_FENCE"
+    })
+    void scripts_pass_the_fence_before_redis_7(String version, int cached, Scripts wanted) {
+        assertThat(saying("redis_version:" + version, "number_of_cached_scripts:" + cached).scripts())
+                .isEqualTo(wanted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "min-replicas-to-write:1000000, true",
+        "min-replicas-to-write:1, false",
+        "source_stage:yielded, true",
+        "source_stage:cut-over, false"
+    })
+    void only_the_fence_of_a_cut_over_counts_as_closed(String line, boolean isClosed) {
+        assertThat(saying(line).isClosed()).isEqualTo(isClosed);
+    }
+}
