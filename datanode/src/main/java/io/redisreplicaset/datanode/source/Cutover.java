@@ -1,7 +1,6 @@
 package io.redisreplicaset.datanode.source;
 
 import io.redisreplicaset.datanode.membership.SourcePosition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +48,14 @@ public final class Cutover {
     /// The setting of one node would end with its mastership.
     static final List<List<String>> FENCE_OF_A_SET = List.of(List.of("REPLICASET", "YIELD"));
 
+    /// How far the fence is on its way into the source's file. That comes before the set opens: afterwards nobody would
+    /// do it for a master that is lost.
+    private enum Rewrite {
+        NOT_YET,
+        DUE,
+        ANSWERED
+    }
+
     public enum Stage {
         WAITING,
         HOLDING,
@@ -81,6 +88,8 @@ public final class Cutover {
     private boolean mayBeFenced;
     private boolean mayBePaused;
     private SourceInfo.Scripts scripts = SourceInfo.Scripts.OBEY_FENCE;
+    private Rewrite rewrite = Rewrite.NOT_YET;
+    private Optional<String> rewriteRefusal = Optional.empty();
     private long notBeforeNanos;
     private long heldSinceNanos;
     private @Nullable SourcePosition target;
@@ -113,7 +122,7 @@ public final class Cutover {
         }
         return "no write was lost, writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000)
                 + " ms, and the source refuses them "
-                + "from now on"
+                + rewriteRefusal.map(why -> "until it restarts: CONFIG REWRITE answers " + why).orElse("from now on")
                 + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
     }
 
@@ -169,7 +178,7 @@ public final class Cutover {
         Step step = switch (stage) {
             case WAITING -> held.position().isPresent() ? new Step.Ask(fences ? SourceInfo.SURVEY : List.of()) : new Step.Wait();
             case HOLDING -> new Step.Ask(List.of(PAUSE));
-            case FENCING -> new Step.Ask(isOfSet ? FENCE_OF_A_SET : FENCE);
+            case FENCING -> new Step.Ask(isOfSet ? FENCE_OF_A_SET : rewrite == Rewrite.DUE ? List.of(REWRITE) : FENCE);
             case FAILED -> new Step.Wait();
         };
         isAsking = step instanceof Step.Ask;
@@ -188,7 +197,10 @@ public final class Cutover {
         }
         boolean isFencing = stage == Stage.FENCING;
         isOfSet = info.isSet();
-        if (isFencing && refusal.isPresent()) {
+        if (rewrite == Rewrite.DUE) {
+            rewrite = Rewrite.ANSWERED;
+            rewriteRefusal = refusal;
+        } else if (isFencing && refusal.isPresent()) {
             hinder("the source can't be closed for writes: " + refusal.get(), nowNanos);
             return;
         }
@@ -208,6 +220,8 @@ public final class Cutover {
         } else if (isFencing && isOfSet && !info.hasYielded()) {
             note = "too few nodes of the source know that it is closed";
             askAgain(nowNanos + (nowNanos - heldSinceNanos > HOLD_NANOS ? RETRY_NANOS : POLL_NANOS));
+        } else if (isFencing && !isOfSet && rewrite == Rewrite.NOT_YET) {
+            rewrite = Rewrite.DUE;
         } else {
             target = info.end();
             targetSinceNanos = nowNanos;
@@ -219,6 +233,8 @@ public final class Cutover {
     public void lost(String why, long nowNanos) {
         mayBeFenced |= stage == Stage.FENCING && isAsking;
         isAsking = false;
+        // Whoever answers next may be another process.
+        rewrite = Rewrite.NOT_YET;
         switch (stage) {
             case WAITING -> {
                 note = why;
@@ -249,17 +265,9 @@ public final class Cutover {
         target = null;
     }
 
-    /// What the source is still to be told when the attempt is over, one after the other. Told once.
-    ///
-    /// @param isOpen the set takes the writes now
-    public List<List<String>> lastWords(boolean isOpen) {
-        List<List<String>> words = new ArrayList<>();
-        if (mayBePaused) {
-            words.add(UNPAUSE);
-        }
-        if (isOpen && mayBeFenced && !isOfSet) {
-            words.add(REWRITE);
-        }
+    /// What the source is still to be told when the attempt is over. Told once.
+    public List<List<String>> lastWords() {
+        List<List<String>> words = mayBePaused ? List.of(UNPAUSE) : List.of();
         mayBePaused = false;
         return words;
     }

@@ -18,6 +18,7 @@ final class CutoverTest {
     private static final Step PROBE = new Step.Ask(SourceInfo.SURVEY);
     private static final Step PAUSE = new Step.Ask(List.of(Cutover.PAUSE));
     private static final Step FENCE = new Step.Ask(Cutover.FENCE);
+    private static final Step REWRITE = new Step.Ask(List.of(Cutover.REWRITE));
 
     private Cutover cutover = new Cutover(true, 0);
     private long now;
@@ -56,20 +57,49 @@ final class CutoverTest {
         return holding(20);
     }
 
+    private void fencedAt(long offset) {
+        sourceEndsAt(offset);
+        assertThat(holding(20)).isEqualTo(REWRITE);
+        sourceEndsAt(offset);
+    }
+
+    @Test
+    void a_source_that_is_lost_before_the_fence_is_in_its_file_is_fenced_again() {
+        untilFenced();
+        sourceEndsAt(20);
+        assertThat(holding(20)).isEqualTo(REWRITE);
+
+        cutover.lost("it has restarted", now);
+        now += Cutover.RETRY_NANOS;
+
+        assertThat(holding(20)).isEqualTo(FENCE);
+    }
+
+    @Test
+    void a_fence_that_a_restart_would_end_is_told_as_such() {
+        untilFenced();
+        sourceEndsAt(20);
+        holding(20);
+        cutover.answered(Optional.of("ERR Read-only file system"), info(ID, 20), now);
+
+        assertThat(holding(20)).isEqualTo(OPEN);
+        assertThat(cutover.outcome(now)).contains("until it restarts", "Read-only file system");
+    }
+
     @Test
     void opens_only_with_what_the_source_took_although_it_was_paused() {
         assertThat(untilFenced()).isEqualTo(FENCE);
-        sourceEndsAt(30);
+        fencedAt(30);
 
         assertThat(holding(20)).isEqualTo(WAIT);
         assertThat(holding(30)).isEqualTo(OPEN);
-        assertThat(cutover.lastWords(true)).containsExactly(Cutover.UNPAUSE, Cutover.REWRITE);
+        assertThat(cutover.lastWords()).containsExactly(Cutover.UNPAUSE);
     }
 
     @Test
     void what_the_master_holds_alone_is_not_enough() {
         untilFenced();
-        sourceEndsAt(30);
+        fencedAt(30);
 
         assertThat(holding(30, 29)).isEqualTo(WAIT);
         assertThat(holding(44, 30)).isEqualTo(OPEN);
@@ -78,6 +108,8 @@ final class CutoverTest {
     @Test
     void the_same_offset_of_another_history_is_not_enough() {
         untilFenced();
+        sourceEndsAt(20);
+        assertThat(holding(20)).isEqualTo(REWRITE);
         cutover.answered(Optional.empty(), info(new ReplicationId("b".repeat(40)), 0), now);
 
         assertThat(holding(20)).isEqualTo(WAIT);
@@ -90,7 +122,7 @@ final class CutoverTest {
         now += Cutover.REHEARSAL_NANOS + 1;
 
         assertThat(holding(20)).isEqualTo(PROBE);
-        assertThat(cutover.lastWords(false)).isEmpty();
+        assertThat(cutover.lastWords()).isEmpty();
     }
 
     @Test
@@ -101,7 +133,7 @@ final class CutoverTest {
 
         assertThat(holding(19)).isEqualTo(WAIT);
         assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
-        assertThat(cutover.lastWords(false)).containsExactly(Cutover.UNPAUSE);
+        assertThat(cutover.lastWords()).containsExactly(Cutover.UNPAUSE);
     }
 
     @Test
@@ -122,7 +154,7 @@ final class CutoverTest {
         now += 100 * Cutover.HOLD_NANOS;
 
         assertThat(holding(20)).isEqualTo(FENCE);
-        sourceEndsAt(20);
+        fencedAt(20);
         assertThat(holding(20)).isEqualTo(OPEN);
     }
 
@@ -157,7 +189,7 @@ final class CutoverTest {
 
         assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
         assertThat(cutover.note()).contains("before 7.0", "unfenced");
-        assertThat(cutover.lastWords(false)).isEmpty();
+        assertThat(cutover.lastWords()).isEmpty();
     }
 
     @Test
@@ -201,6 +233,6 @@ final class CutoverTest {
 
         assertThat(holding(10)).isEqualTo(WAIT);
         assertThat(holding(20)).isEqualTo(OPEN);
-        assertThat(cutover.lastWords(true)).isEmpty();
+        assertThat(cutover.lastWords()).isEmpty();
     }
 }

@@ -168,7 +168,7 @@ final class SourceSession implements SourceLine.Listener {
     }
 
     void cancelCutover() {
-        cutover.ifPresent(attempt -> lastWords.addAll(attempt.lastWords(false)));
+        cutover.ifPresent(attempt -> lastWords.addAll(attempt.lastWords()));
         cutover = Optional.empty();
     }
 
@@ -180,7 +180,7 @@ final class SourceSession implements SourceLine.Listener {
             case Cutover.Step.Wait() -> {}
             case Cutover.Step.Ask(List<List<String>> commands) -> ask(commands, nowNanos);
             case Cutover.Step.Open() -> {
-                lastWords.addAll(attempt.lastWords(true));
+                lastWords.addAll(attempt.lastWords());
                 leave();
                 member.carryOut(side.cutOver());
                 outcome = attempt.outcome(core.clock().nanos());
@@ -188,7 +188,7 @@ final class SourceSession implements SourceLine.Listener {
             }
         }
         if (attempt.stage() == Cutover.Stage.FAILED) {
-            lastWords.addAll(attempt.lastWords(false));
+            lastWords.addAll(attempt.lastWords());
         }
     }
 
