@@ -86,6 +86,7 @@ public final class Cutover {
     private boolean isAsking;
     private boolean isOfSet;
     private boolean mayBeFenced;
+    private boolean wasFoundClosed;
     private boolean mayBePaused;
     private SourceInfo.Scripts scripts = SourceInfo.Scripts.OBEY_FENCE;
     private Rewrite rewrite = Rewrite.NOT_YET;
@@ -120,8 +121,10 @@ public final class Cutover {
         if (!fences) {
             return "all that the source held is here, and it was not closed for writes";
         }
-        return "no write was lost, writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000)
-                + " ms, and the source refuses them "
+        String wait = wasFoundClosed
+                ? "writes were closed before this attempt"
+                : "writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000) + " ms";
+        return "no write was lost, " + wait + ", and the source refuses them "
                 + rewriteRefusal.map(why -> "until it restarts: CONFIG REWRITE answers " + why).orElse("from now on")
                 + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
     }
@@ -178,12 +181,16 @@ public final class Cutover {
         Step step = switch (stage) {
             case WAITING -> held.position().isPresent() ? new Step.Ask(fences ? SourceInfo.SURVEY : List.of()) : new Step.Wait();
             case HOLDING -> new Step.Ask(List.of(PAUSE));
-            case FENCING -> new Step.Ask(isOfSet ? FENCE_OF_A_SET : rewrite == Rewrite.DUE ? List.of(REWRITE) : FENCE);
+            case FENCING -> new Step.Ask(rewrite == Rewrite.DUE ? List.of(REWRITE) : fence());
             case FAILED -> new Step.Wait();
         };
         isAsking = step instanceof Step.Ask;
         mayBePaused |= stage == Stage.HOLDING;
         return step;
+    }
+
+    private List<List<String>> fence() {
+        return isOfSet ? FENCE_OF_A_SET : FENCE;
     }
 
     /// The source has answered. Answers to questions of others do no harm.
@@ -215,6 +222,7 @@ public final class Cutover {
                             + " them and SCRIPT FLUSH, or stop all writers and cut over unfenced",
                     nowNanos);
         } else if (isSurvey && mayBeFenced) {
+            wasFoundClosed = true;
             heldSinceNanos = nowNanos;
             beginFencing();
         } else if (isFencing && isOfSet && !info.hasYielded()) {

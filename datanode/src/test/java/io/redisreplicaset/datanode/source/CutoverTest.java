@@ -179,6 +179,7 @@ final class CutoverTest {
         now += 100 * Cutover.HOLD_NANOS;
 
         assertThat(holding(20)).isEqualTo(FENCE);
+        assertThat(cutover.outcome(now)).contains("closed before this attempt").doesNotContain("held for");
     }
 
     @Test
