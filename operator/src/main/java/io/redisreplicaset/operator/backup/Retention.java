@@ -4,15 +4,22 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Which backups of a set's schedule go. It counts and does not look at ages: a good backup goes only when enough later
 /// ones are good, however long backups have been failing.
+///
+/// A set that was emptied goes on making backups that are whole, and worth nothing. So the last one from before the data
+/// shrank stays beside those that are kept, until one of these is of its order of size again.
 public final class Retention {
     /// Enough to see what goes wrong.
     static final int FAILED_KEPT = 3;
+
+    private static final int SHRUNK_BY = 10;
 
     static final Comparator<RedisReplicaSetBackup> NEWEST_FIRST = Comparator.comparing(RedisReplicaSetBackup::created)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -31,9 +38,20 @@ public final class Retention {
                 .sorted(NEWEST_FIRST)
                 .toList();
         return Stream.concat(
-                        in(BackupPhase.COMPLETED, own).skip(policy.kept()),
+                        outlived(in(BackupPhase.COMPLETED, own).toList(), policy.kept()),
                         in(BackupPhase.FAILED, own).skip(FAILED_KEPT))
                 .toList();
+    }
+
+    private static Stream<RedisReplicaSetBackup> outlived(List<RedisReplicaSetBackup> newestFirst, int kept) {
+        long largestKeptBytes = newestFirst.stream().limit(kept).mapToLong(Retention::bytes).max().orElse(0);
+        List<RedisReplicaSetBackup> older = new ArrayList<>(newestFirst.stream().skip(kept).toList());
+        older.stream().filter(backup -> bytes(backup) > SHRUNK_BY * largestKeptBytes).findFirst().ifPresent(older::remove);
+        return older.stream();
+    }
+
+    private static long bytes(RedisReplicaSetBackup backup) {
+        return Objects.requireNonNullElse(backup.getStatus().bytes(), 0L);
     }
 
     private static Stream<RedisReplicaSetBackup> in(BackupPhase phase, List<RedisReplicaSetBackup> backups) {

@@ -86,6 +86,19 @@ final class BackupPolicyTest {
     }
 
     @Test
+    void backups_of_a_set_that_was_emptied_do_not_push_out_the_last_full_one() {
+        assertThat(surplus(sized(1, 9_000), sized(2, 9_000), sized(3, 200), sized(4, 200), sized(5, 800)))
+                .containsExactly("day-3", "day-1");
+        assertThat(surplus(sized(2, 9_000), sized(5, 800), sized(6, 900))).containsExactly("day-2");
+    }
+
+    private static RedisReplicaSetBackup sized(int day, long bytes) {
+        RedisReplicaSetBackup backup = backup(day, COMPLETED);
+        backup.setStatus(backup.getStatus().withFile("a.rdb", bytes, "a".repeat(64)));
+        return backup;
+    }
+
+    @Test
     void backups_made_on_request_or_by_an_earlier_set_of_the_name_stay() {
         RedisReplicaSetBackup requested = backup(1, COMPLETED);
         requested.getMetadata().setLabels(Map.of());
