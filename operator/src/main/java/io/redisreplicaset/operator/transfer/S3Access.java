@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
@@ -21,6 +22,9 @@ import javax.net.ssl.TrustManagerFactory;
 final class S3Access {
     private static final int CONNECT_SECONDS = 10;
     private static final int READ_SECONDS = 120;
+
+    /// A part takes that long at 46 KiB a second.
+    private static final Duration REQUEST = Duration.ofSeconds(180);
 
     /// With pauses that double from the first: a server may be away for some seconds.
     private static final int TRIES = 5;
@@ -43,6 +47,7 @@ final class S3Access {
                 .region(region)
                 .credentials(credentials)
                 .baseUrlFactory((_, _) -> base)
+                .httpClient(new TimedRequests(REQUEST))
                 .connectTimeout(CONNECT_SECONDS, TimeUnit.SECONDS)
                 .readTimeout(READ_SECONDS, TimeUnit.SECONDS)
                 .retryMaxAttempts(TRIES)

@@ -14,6 +14,7 @@
 /// | [TransferCommand], `StoreOptions` | the command line; which store it means |
 /// | `Store`, `S3Store`, `FolderStore` | where backups are kept; in a bucket; on a volume |
 /// | `S3Access` | keys and CA of a bucket, from the files of a Secret |
+/// | `TimedRequests` | gives a request up that a server does not take |
 /// | `SnapshotSource` | a node that is proved to be in sync, and its snapshot |
 /// | `Archive` | a snapshot with its checksum, into a store and out of it |
 /// | `Seeding` | puts a backup on a new node's disk |
