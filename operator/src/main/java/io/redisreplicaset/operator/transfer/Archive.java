@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.transfer;
 
 import io.redisreplicaset.operator.backup.Receipt;
+import io.redisreplicaset.operator.failure.PlainReason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,13 +45,22 @@ record Archive(Store store) {
                         + ": the path is wrong, or the backup was never completed"));
         MessageDigest digest = digest("SHA-256");
         try (InputStream in = store.read(path).orElseThrow(() -> new IOException("the store has no " + path))) {
-            long bytes = FolderStore.writeDurably(to, new DigestInputStream(in, digest), Long.MAX_VALUE);
+            long bytes = copy(path, new DigestInputStream(in, digest), to);
             String got = HexFormat.of().formatHex(digest.digest());
             if (!got.equals(wanted)) {
                 throw new IOException(
                         path + " is damaged: wanted SHA-256 " + wanted + ", got " + got + " of " + bytes + " bytes");
             }
             return new Receipt(bytes, got);
+        }
+    }
+
+    /// Java says no more than "Premature EOF", or "No space left on device".
+    private static long copy(String path, InputStream content, Path to) throws IOException {
+        try {
+            return FolderStore.writeDurably(to, content, Long.MAX_VALUE);
+        } catch (IOException failed) {
+            throw new IOException(path + " could not be copied to " + to + ": " + PlainReason.of(failed), failed);
         }
     }
 

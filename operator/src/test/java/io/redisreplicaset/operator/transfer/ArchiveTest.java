@@ -88,6 +88,14 @@ final class ArchiveTest {
     }
 
     @Test
+    void a_copy_that_fails_names_both_of_its_ends() throws IOException {
+        save(PATH, 3);
+
+        assertThatThrownBy(() -> archive().fetch(PATH, Optional.empty(), disk))
+                .hasMessageStartingWith(PATH + " could not be copied to " + disk);
+    }
+
+    @Test
     void a_volume_with_data_is_never_overwritten() throws IOException {
         save(PATH, 3);
         Files.writeString(disk.resolve(Seeding.SNAPSHOT), "older");
