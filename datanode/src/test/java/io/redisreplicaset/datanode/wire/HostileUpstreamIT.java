@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -245,6 +246,25 @@ final class HostileUpstreamIT {
         breaksOff(
                 "== CRITICAL == This replica is sending an error to its master: 'ERR unknown command 'NONSENSE'",
                 SET + "*1\r\n$8\r\nNONSENSE\r\n");
+    }
+
+    @Test
+    void what_a_redis_before_7_tells_of_its_scripts_is_no_error() throws IOException {
+        String scripts = "*3\r\n$6\r\nSCRIPT\r\n$4\r\nLOAD\r\n$8\r\nreturn 1\r\n*2\r\n$6\r\nSCRIPT\r\n$5\r\nFLUSH\r\n";
+        String snapshot = "+FULLRESYNC " + ID + " 1\r\n$" + EMPTY_SNAPSHOT.length() + "\r\n" + EMPTY_SNAPSHOT;
+        try (Impostor impostor = new Impostor((socket, out) -> {
+                    RequestCounter requests = handshake(socket, out, snapshot);
+                    requests.await(1);
+                    say(out, scripts + SET);
+                    requests.await(Integer.MAX_VALUE);
+                });
+                Server node = Program.NODE.start(folder, "node");
+                Jedis client = node.client()) {
+            client.replicaof("127.0.0.1", impostor.port());
+
+            Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> client.exists("key"));
+            assertThat(client.info("stats")).contains("unexpected_error_replies:0");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.scripts;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
+import static io.redisreplicaset.datanode.command.CommandFlag.FRAMES_HISTORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.MAY_REPLICATE;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.NO_MANDATORY_KEYS;
@@ -96,7 +97,7 @@ public final class ScriptCommands {
                                 """)
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
-                                .flags(NOSCRIPT),
+                                .flags(NOSCRIPT, FRAMES_HISTORY),
                         ScriptCommands::flush)
                 .sub(
                         named("kill", 2, "2.6.0", "Ends the script that runs.")
@@ -114,7 +115,8 @@ public final class ScriptCommands {
                                 .help("<script>", "Load a script into the scripts cache without executing it.")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
-                                .flags(NOSCRIPT, STALE),
+                                // Before 7.0 Redis sends LOAD and FLUSH to its replicas.
+                                .flags(NOSCRIPT, STALE, FRAMES_HISTORY),
                         ScriptCommands::load)
                 .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
