@@ -93,6 +93,8 @@ public final class Cutover {
     private Optional<String> rewriteRefusal = Optional.empty();
     private long notBeforeNanos;
     private long heldSinceNanos;
+    private Optional<SourceInfo> lastInfo = Optional.empty();
+    private Optional<SourcePosition> lastHeld = Optional.empty();
     private @Nullable SourcePosition target;
     private long targetSinceNanos;
     private long offsetAtTarget = Long.MAX_VALUE;
@@ -131,6 +133,9 @@ public final class Cutover {
 
     /// @param canAsk the connection to the source is there, and free
     public Step next(Held held, boolean canAsk, long nowNanos) {
+        if (held.position().isPresent()) {
+            lastHeld = held.position();
+        }
         if (stage == Stage.HOLDING && nowNanos - heldSinceNanos > HOLD_NANOS) {
             fail("the set did not catch up within a second of holding the source's writes");
         }
@@ -177,7 +182,17 @@ public final class Cutover {
         note = "the source has not confirmed that it is closed";
     }
 
+    /// To close such a source would leave both sides without writes, for nothing.
+    private boolean isOutOfReach() {
+        return lastHeld.flatMap(position -> lastInfo.filter(info -> !info.continues(position))).isPresent();
+    }
+
     private Step ask(Held held) {
+        if (stage == Stage.FENCING && isOutOfReach()) {
+            note = "the source has come back with another history, which the set can't catch up with, and is not closed"
+                    + " again. Take the annotation away, and see whether the source takes writes";
+            return new Step.Wait();
+        }
         Step step = switch (stage) {
             case WAITING -> held.position().isPresent() ? new Step.Ask(fences ? SourceInfo.SURVEY : List.of()) : new Step.Wait();
             case HOLDING -> new Step.Ask(List.of(PAUSE));
@@ -199,6 +214,7 @@ public final class Cutover {
     public void answered(Optional<String> refusal, SourceInfo info, long nowNanos) {
         boolean isMine = isAsking && stage != Stage.FAILED;
         isAsking = false;
+        lastInfo = Optional.of(info);
         if (!isMine) {
             return;
         }

@@ -72,6 +72,11 @@ public record SourceInfo(
                 : Optional.empty();
     }
 
+    /// Whether the source's history goes on from that position, which may be later than this answer.
+    boolean continues(SourcePosition held) {
+        return end.id().equals(held.id()) || includes(held);
+    }
+
     /// Whether everything up to that position is a part of the source's history.
     public boolean includes(SourcePosition held) {
         return end.includes(held) || fork.filter(last -> last.includes(held)).isPresent();

@@ -76,6 +76,21 @@ final class CutoverTest {
     }
 
     @Test
+    void a_source_that_comes_back_with_a_history_that_the_set_can_never_reach_is_not_closed_again() {
+        untilFenced();
+        cutover.lost("it has restarted", now);
+        cutover.answered(Optional.empty(), info(new ReplicationId("b".repeat(40)), 0), now);
+        now += Cutover.RETRY_NANOS;
+
+        assertThat(cutover.next(new Cutover.Held(Optional.empty(), 20, 20), true, now))
+                .isEqualTo(WAIT);
+        assertThat(cutover.note()).contains("another history");
+
+        sourceEndsAt(10);
+        assertThat(holding(20)).isEqualTo(FENCE);
+    }
+
+    @Test
     void a_fence_that_a_restart_would_end_is_told_as_such() {
         untilFenced();
         sourceEndsAt(20);
