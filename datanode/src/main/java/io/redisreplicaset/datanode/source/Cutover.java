@@ -127,7 +127,9 @@ public final class Cutover {
                 ? "writes were closed before this attempt"
                 : "writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000) + " ms";
         return "no write was lost, " + wait + ", and the source refuses them "
-                + rewriteRefusal.map(why -> "until it restarts: CONFIG REWRITE answers " + why).orElse("from now on")
+                + rewriteRefusal
+                        .map(why -> "until it restarts: CONFIG REWRITE answers " + why)
+                        .orElse("from now on")
                 + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
     }
 
@@ -184,7 +186,8 @@ public final class Cutover {
 
     /// To close such a source would leave both sides without writes, for nothing.
     private boolean isOutOfReach() {
-        return lastHeld.flatMap(position -> lastInfo.filter(info -> !info.continues(position))).isPresent();
+        return lastHeld.flatMap(position -> lastInfo.filter(info -> !info.continues(position)))
+                .isPresent();
     }
 
     private Step ask(Held held) {
@@ -194,7 +197,8 @@ public final class Cutover {
             return new Step.Wait();
         }
         Step step = switch (stage) {
-            case WAITING -> held.position().isPresent() ? new Step.Ask(fences ? SourceInfo.SURVEY : List.of()) : new Step.Wait();
+            case WAITING ->
+                held.position().isPresent() ? new Step.Ask(fences ? SourceInfo.SURVEY : List.of()) : new Step.Wait();
             case HOLDING -> new Step.Ask(List.of(PAUSE));
             case FENCING -> new Step.Ask(rewrite == Rewrite.DUE ? List.of(REWRITE) : fence());
             case FAILED -> new Step.Wait();

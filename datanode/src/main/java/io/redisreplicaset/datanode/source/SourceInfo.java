@@ -17,7 +17,13 @@ import java.util.Optional;
 /// @param isClosed the fence of a cut-over stands there. A Redis tells that only in its answer to [#SURVEY]
 /// @param scripts told only in the answer to [#SURVEY]
 public record SourceInfo(
-        boolean isMaster, SourcePosition end, Optional<SourcePosition> fork, boolean isSet, boolean hasYielded, boolean isClosed, Scripts scripts) {
+        boolean isMaster,
+        SourcePosition end,
+        Optional<SourcePosition> fork,
+        boolean isSet,
+        boolean hasYielded,
+        boolean isClosed,
+        Scripts scripts) {
     static final String FENCE_SETTING = "min-replicas-to-write";
     static final String FENCE_VALUE = "1000000";
 

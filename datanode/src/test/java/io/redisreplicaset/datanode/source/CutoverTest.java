@@ -42,7 +42,8 @@ final class CutoverTest {
     }
 
     private SourceInfo info(ReplicationId id, long offset) {
-        return new SourceInfo(isMaster, new SourcePosition(id, offset), Optional.empty(), isSet, hasYielded, isClosed, scripts);
+        return new SourceInfo(
+                isMaster, new SourcePosition(id, offset), Optional.empty(), isSet, hasYielded, isClosed, scripts);
     }
 
     private void untilPaused() {

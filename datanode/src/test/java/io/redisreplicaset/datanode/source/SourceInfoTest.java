@@ -21,7 +21,8 @@ final class SourceInfoTest {
         "10.0.0, 1, OBEY_FENCE"
     })
     void scripts_pass_the_fence_before_redis_7(String version, int cached, Scripts wanted) {
-        assertThat(saying("redis_version:" + version, "number_of_cached_scripts:" + cached).scripts())
+        assertThat(saying("redis_version:" + version, "number_of_cached_scripts:" + cached)
+                        .scripts())
                 .isEqualTo(wanted);
     }
 

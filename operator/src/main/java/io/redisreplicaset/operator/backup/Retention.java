@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /// Which backups of a set's schedule go. It counts and does not look at ages: a good backup goes only when enough later
 /// ones are good, however long backups have been failing.
 ///
-/// A set that was emptied goes on making backups that are whole, and worth nothing. So the last one from before the data
-/// shrank stays beside those that are kept, until one of these is of its order of size again.
+/// A set that was emptied goes on making backups that are whole, and worth nothing. So the last one from before the
+/// data shrank stays beside those that are kept, until one of these is of its order of size again.
 public final class Retention {
     /// Enough to see what goes wrong.
     static final int FAILED_KEPT = 3;
@@ -44,9 +44,17 @@ public final class Retention {
     }
 
     private static Stream<RedisReplicaSetBackup> outlived(List<RedisReplicaSetBackup> newestFirst, int kept) {
-        long largestKeptBytes = newestFirst.stream().limit(kept).mapToLong(Retention::bytes).max().orElse(0);
-        List<RedisReplicaSetBackup> older = new ArrayList<>(newestFirst.stream().skip(kept).toList());
-        older.stream().filter(backup -> bytes(backup) > SHRUNK_BY * largestKeptBytes).findFirst().ifPresent(older::remove);
+        long largestKeptBytes = newestFirst.stream()
+                .limit(kept)
+                .mapToLong(Retention::bytes)
+                .max()
+                .orElse(0);
+        List<RedisReplicaSetBackup> older =
+                new ArrayList<>(newestFirst.stream().skip(kept).toList());
+        older.stream()
+                .filter(backup -> bytes(backup) > SHRUNK_BY * largestKeptBytes)
+                .findFirst()
+                .ifPresent(older::remove);
         return older.stream();
     }
 

@@ -85,7 +85,7 @@ final class PlainDisplay implements Display {
                 status.epoch(),
                 set.getSpec().durability(),
                 set.getSpec().topology(),
- source == null ? "" : List.of(orEmpty(source.state()), orEmpty(source.lagSeconds())));
+                source == null ? "" : List.of(orEmpty(source.state()), orEmpty(source.lagSeconds())));
     }
 
     private void showNodes(RedisReplicaSetStatus status, List<String> nodeLines) {

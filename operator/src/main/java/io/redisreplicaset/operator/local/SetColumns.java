@@ -54,16 +54,16 @@ final class SetColumns {
         Durability durability =
                 Objects.requireNonNullElse(status.durability(), set.getSpec().durability());
         return List.of(
-                        set.getMetadata().getName(),
-                        String.valueOf(set.getSpec().replicas()),
-                        String.valueOf(status.readyReplicas()),
-                        orEmpty(status.master()),
-                        phase == null ? "" : phase.word(),
-                        age(Instant.parse(set.getMetadata().getCreationTimestamp()), now),
-                        String.valueOf(status.epoch()),
-                        durability.word(),
-                        capitalized(set.getSpec().topology().type().name()),
-                        last == null ? "" : age(last.at(), now));
+                set.getMetadata().getName(),
+                String.valueOf(set.getSpec().replicas()),
+                String.valueOf(status.readyReplicas()),
+                orEmpty(status.master()),
+                phase == null ? "" : phase.word(),
+                age(Instant.parse(set.getMetadata().getCreationTimestamp()), now),
+                String.valueOf(status.epoch()),
+                durability.word(),
+                capitalized(set.getSpec().topology().type().name()),
+                last == null ? "" : age(last.at(), now));
     }
 
     /// @param port of a node, by its name

@@ -24,7 +24,7 @@ final class S3Access {
     private static final int READ_SECONDS = 120;
 
     /// A part takes that long at 46 KiB a second.
-    private static final Duration REQUEST = Duration.ofSeconds(180);
+    private static final Duration REQUEST = Duration.ofMinutes(3);
 
     /// With pauses that double from the first: a server may be away for some seconds.
     private static final int TRIES = 5;

@@ -21,7 +21,12 @@ record TimedRequests(Duration limit) implements HttpClient {
 
     @Override
     public ResponseInputStream request(
-            URL url, String method, Map<String, String> headers, byte @Nullable [] body, int connectMillis, int readMillis)
+            URL url,
+            String method,
+            Map<String, String> headers,
+            byte @Nullable [] body,
+            int connectMillis,
+            int readMillis)
             throws IOException {
         FutureTask<ResponseInputStream> answer = new FutureTask<>(
                 () -> HttpClient.defaultClient().request(url, method, headers, body, connectMillis, readMillis));
@@ -30,7 +35,8 @@ record TimedRequests(Duration limit) implements HttpClient {
         try {
             return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            throw new SocketTimeoutException("the server has not taken and answered a request within " + limit.toSeconds() + " s");
+            throw new SocketTimeoutException(
+                    "the server has not taken and answered a request within " + limit.toSeconds() + " s");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the request was interrupted");

@@ -20,10 +20,12 @@ final class TimedRequestsTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_part_that_the_server_does_not_take_is_given_up() throws IOException {
         try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            URL url = URI.create("http://127.0.0.1:" + deaf.getLocalPort() + "/part").toURL();
+            URL url = URI.create("http://127.0.0.1:" + deaf.getLocalPort() + "/part")
+                    .toURL();
             TimedRequests requests = new TimedRequests(Duration.ofMillis(50));
 
-            assertThatThrownBy(() -> requests.request(url, "PUT", Map.of(), new byte[S3Store.PART_BYTES], FOR_EVER, FOR_EVER))
+            assertThatThrownBy(() ->
+                            requests.request(url, "PUT", Map.of(), new byte[S3Store.PART_BYTES], FOR_EVER, FOR_EVER))
                     .isInstanceOf(SocketTimeoutException.class)
                     .hasMessageContaining("has not taken");
         }

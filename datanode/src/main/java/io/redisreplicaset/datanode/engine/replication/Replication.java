@@ -123,7 +123,13 @@ public final class Replication
 
     /// What the master of a set needs to follow a source.
     public SourcePorts forSource(SourcePorts.Network network) {
-        return new SourcePorts(Objects.requireNonNull(engine), lineage, this::letGoOfReaders, info()::showSource, ports.loads(), network);
+        return new SourcePorts(
+                Objects.requireNonNull(engine),
+                lineage,
+                this::letGoOfReaders,
+                info()::showSource,
+                ports.loads(),
+                network);
     }
 
     /// The data and its history are about to be replaced.

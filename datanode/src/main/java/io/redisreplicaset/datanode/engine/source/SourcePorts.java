@@ -18,7 +18,12 @@ import java.util.function.Consumer;
 /// @param letGoOfReaders ends whatever reads the data or its stream for others: both are about to be replaced
 /// @param showLink is told the link to the source that INFO and ROLE are to speak of; empty when there is none any more
 public record SourcePorts(
-        Engine engine, ReplicationLineage lineage, Runnable letGoOfReaders, Consumer<Optional<UpstreamFollower>> showLink, SnapshotLoads loads, Network network) {
+        Engine engine,
+        ReplicationLineage lineage,
+        Runnable letGoOfReaders,
+        Consumer<Optional<UpstreamFollower>> showLink,
+        SnapshotLoads loads,
+        Network network) {
 
     /// The way to sources.
     public interface Network {

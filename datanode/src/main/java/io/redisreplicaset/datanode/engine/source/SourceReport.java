@@ -10,7 +10,13 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 /// @param cutover the stage of the attempt in lower case, or `none`
 /// @param cutoverKind `safe` or `unfenced`; empty without an attempt
 public record SourceReport(
-        SourceStage stage, boolean isSettled, String token, Link link, String cutover, String cutoverKind, String cutoverNote) {
+        SourceStage stage,
+        boolean isSettled,
+        String token,
+        Link link,
+        String cutover,
+        String cutoverKind,
+        String cutoverNote) {
     /// As many as [#write] writes.
     public static final int FIELDS = 10;
 
