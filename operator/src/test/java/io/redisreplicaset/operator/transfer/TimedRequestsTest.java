@@ -19,7 +19,7 @@ final class TimedRequestsTest {
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_part_that_the_server_does_not_take_is_given_up() throws IOException {
-        try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             URL url = URI.create("http://127.0.0.1:" + deaf.getLocalPort() + "/part")
                     .toURL();
             TimedRequests requests = new TimedRequests(Duration.ofMillis(50));
