@@ -162,11 +162,6 @@ public final class Journal {
         return isReplaying;
     }
 
-    /// As [EngineCore#diskOutranksMemory(boolean)].
-    public void awaitsCopy(boolean value) {
-        diskOutranksMemory.accept(value);
-    }
-
     /// Changes that are not written yet, whether they were taken or not.
     public long bytes() {
         return waiting.bytes() + takenBytes;

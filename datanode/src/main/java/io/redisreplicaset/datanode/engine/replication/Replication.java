@@ -240,7 +240,7 @@ public final class Replication
             return;
         }
         follower().unfollow();
-        core.journal().awaitsCopy(false);
+        core.diskOutranksMemory(false);
         lineage.promoted();
         roster.dropAll();
         roster.nobodySince(core.clock().nanos());
