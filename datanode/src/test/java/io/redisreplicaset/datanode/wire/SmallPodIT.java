@@ -146,6 +146,61 @@ final class SmallPodIT {
     }
 
     @Test
+    void long_keys_are_scanned_and_evicted_together() throws IOException {
+        try (NodeProcess node = node("node");
+                Wire client = node.wire()) {
+            client.say("CONFIG", "SET", "appendonly", "yes", "maxmemory-policy", "allkeys-lru");
+            await().until(() -> node.info("aof_rewrite_in_progress").equals("0"));
+            for (int i = 0; i < 150; i++) {
+                assertThat(client.say("SET", i + "x".repeat(400_000), "1")).isEqualTo("OK");
+            }
+            assertThat(client.say("SCAN", "0", "COUNT", "1000").length()).isGreaterThan(4_000_000);
+
+            client.say("CONFIG", "SET", "maxmemory-eviction-tenacity", "100", "maxmemory", "1");
+
+            await().until(() -> client.say("DBSIZE").equals("0"));
+        }
+    }
+
+    @Test
+    void large_commands_are_refused_while_another_client_holds_half_of_the_heap() throws IOException {
+        String filling = "for i = 1, 11000 do redis.call('SADD', 'set', i .. string.rep('x', 1000)) end";
+        try (NodeProcess node = node("node");
+                Wire client = node.wire();
+                Wire holder = node.wire()) {
+            client.say("EVAL", filling, "0");
+            client.say("SETRANGE", "string", "12000000", "x");
+            for (int i = 0; holder.say("WATCH", i + "x".repeat(100_000)).equals("OK"); i++) {
+                // until there is no room
+            }
+
+            assertThat(client.say("SMEMBERS", "set")).startsWith("-ERR the reply is too large");
+            assertThat(client.say("DUMP", "string").length()).isPositive();
+            assertThat(client.say("SORT", "set", "ALPHA")).startsWith("-ERR the value is too large");
+            assertThat(client.say("SPOP", "set", "5500")).startsWith("-OOM");
+
+            holder.say("UNWATCH");
+            assertThat(client.say("SMEMBERS", "set").length()).isGreaterThan(11_000_000);
+        }
+    }
+
+    @Test
+    void users_are_refused_before_their_rules_fill_the_heap() throws IOException {
+        String refusal = "-ERR users and their rules may take";
+        try (NodeProcess node = node("node");
+                Wire client = node.wire()) {
+            assertThat(client.say(("ACL SETUSER many" + " ()".repeat(300_000)).split(" ", -1)))
+                    .startsWith(refusal);
+            String reply = "";
+            for (int i = 0; i < 500; i++) {
+                reply = client.say("ACL", "SETUSER", "user" + i, "~" + "x".repeat(60_000));
+            }
+            assertThat(reply).startsWith(refusal);
+            assertThat(client.say("ACL", "LIST")).contains("user user0 ");
+        }
+    }
+
+    @Test
     void a_client_that_sends_millions_of_empty_arguments_is_closed() throws IOException {
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
