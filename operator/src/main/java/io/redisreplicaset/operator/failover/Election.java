@@ -342,7 +342,8 @@ final class Election {
                 votersToBe,
                 best.get().rootEpoch(view.record()),
                 votersBefore(),
-                "is the best of " + voters.size() + " that voted, with " + best.get().position().inWords(),
+                "is the best of " + voters.size() + " that voted, with "
+                        + best.get().position().inWords(),
                 Optional.empty());
     }
 
