@@ -92,9 +92,13 @@ public final class KeyWaits {
     /// @param turn may change the key, and who waits
     public void serve(Place place, BooleanSupplier isThere, Consumer<Client> turn) {
         Line line = waiting.get(place);
+        if (line == null) {
+            return;
+        }
         long newest = lastTicket;
         boolean holdsSomething = true;
-        for (long served = 0; line != null; ) {
+        long served = 0;
+        while (true) {
             holdsSomething = holdsSomething && isThere.getAsBoolean();
             Map.Entry<Long, Client> next = (holdsSomething ? line.all : line.needingKeys).higherEntry(served);
             if (next == null || next.getKey() > newest) {
