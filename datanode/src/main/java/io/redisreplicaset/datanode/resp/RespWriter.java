@@ -402,7 +402,8 @@ public final class RespWriter {
                 ? Math.min(maxBytes, Math.max(needed, buffer.length * 2L))
                 : Math.min(MAX_BYTES, needed + SPARE_BYTES);
         if (!hasHeap.test(wanted)) {
-            wanted = Math.min(wanted, needed + SPARE_BYTES);
+            // Not in small steps: on a crowded heap each one costs a full collection.
+            wanted = Math.min(wanted, needed + Math.max(SPARE_BYTES, needed / 4));
             if (needed > smallEnd && !hasHeap.test(wanted)) {
                 throw new RespOverflowException(needed, buffer.length);
             }
