@@ -208,6 +208,7 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
         flushAppendOnlyFile();
         snapshots.cancelAll("the node is shutting down");
         if (!snapshots.hasData()) {
+            core.log().notice("Not saving: the files on disk hold more than the memory does");
             // What is half loaded, or what a failed copy has left, must not take the place of what is on disk.
             save = SaveOnExit.NEVER;
         }
