@@ -53,6 +53,7 @@ public final class Engine {
     private final MemoryUpkeep upkeep;
     private final TurnTimer turn;
     private final LookAhead lookAhead;
+    private boolean appliesUpstream;
     private long nextTickNanos;
     private boolean wantsSample;
 
@@ -94,12 +95,11 @@ public final class Engine {
         BooleanSupplier sweepsAsReplica = () -> parts.replication().isReplica()
                 && !core.journal().isReplaying()
                 && !pause.isPaused(core.clock().unixMillis());
-        // A replica holds what its master holds, and a load has a bound of its own.
+        // What a master or a source has accepted is never refused, and a load has a bound of its own.
         core.keyspace()
                 .memory()
-                .ceilingIsLiftedWhile(() -> parts.replication().isReplica()
-                        || core.journal().isReplaying()
-                        || core.loadProgress().isUnderWay());
+                .ceilingIsLiftedWhile(
+                        () -> appliesUpstream || core.loadProgress().isUnderWay());
         Expiry expiry = new Expiry(core, leavesData, sweepsAsReplica);
         this.sweeps = new ExpirySweeps(core, expiry);
         this.eviction = new Eviction(core, leavesData, parts, pause);
@@ -315,7 +315,9 @@ public final class Engine {
     /// @return what failed: it, or the first of the commands that it executed; null where nothing did
     @Nullable
     public UnappliedCommand runFromUpstream(Client upstream, Request request, RespWriter discarded) {
+        appliesUpstream = true;
         dispatcher.run(upstream, request, discarded);
+        appliesUpstream = false;
         blocked.serve();
         return dispatcher.failures().takeUnapplied();
     }

@@ -7,7 +7,6 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.EvictionPool;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
-import io.redisreplicaset.datanode.memory.Memory;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,20 +64,8 @@ final class Eviction {
         } else if (stats.isInExcess()) {
             stats.excess(false, clock.nanos());
         }
-        if (use.isFullOfHoles() && keyspace.memory().hasSnapshot()) {
-            endSnapshot();
-        }
-        return hasRoom && (!use.isFullOfHoles() || leavesData.getAsBoolean());
-    }
-
-    /// Writes go before snapshots. Its budget was what the data left when it began, and they have grown since.
-    private void endSnapshot() {
-        Memory memory = keyspace.memory();
-        memory.runOutOfBudget();
-        boolean hasMore = true;
-        while (hasMore && use.isFullOfHoles()) {
-            hasMore = memory.endCommand();
-        }
+        boolean fits = use.makeWay();
+        return hasRoom && (fits || leavesData.getAsBoolean());
     }
 
     private boolean evict() {

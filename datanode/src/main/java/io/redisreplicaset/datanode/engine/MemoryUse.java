@@ -108,6 +108,14 @@ public final class MemoryUse {
         return memory.takenBytes() > shares.takenBytes(maxBytes);
     }
 
+    /// Ends a snapshot that makes the memory [#isFullOfHoles]: its budget was what the data left when it began, and
+    /// they may have grown since.
+    ///
+    /// @return whether the memory is not that full now
+    boolean makeWay() {
+        return !isFullOfHoles() || memory.makeWay(shares.takenBytes(maxBytes));
+    }
+
     /// What the running snapshot, or else one that begins now, may hold of the memory that changes while it runs.
     public long snapshotBudget() {
         return memory.hasSnapshot()

@@ -127,7 +127,9 @@ final class ScriptRun implements ScriptHost {
         }
         if (writes || spec.has(CommandFlag.MAY_REPLICATE)) {
             dispatcher.requireMayChange();
-            core.requireRoomForChanges();
+            if (!caller.isUpstream()) {
+                core.requireRoomForChanges();
+            }
         }
         if (writes && !caller.isUpstream()) {
             admission.requireShortNames(spec, request);

@@ -259,9 +259,23 @@ public class Memory implements DataReader, AutoCloseable {
     }
 
     /// Whether so many more bytes stay below the [#ceiling]. A container's limit is no reason for the system to refuse
-    /// addresses: it kills the process that writes there.
+    /// addresses: it kills the process that writes there. A snapshot that is in the way ends.
     public final boolean affords(long bytes) {
-        return takenBytes() + bytes <= ceilingBytes || isCeilingLifted.getAsBoolean();
+        return takenBytes() + bytes <= ceilingBytes || isCeilingLifted.getAsBoolean() || makeWay(ceilingBytes - bytes);
+    }
+
+    /// Writes go before snapshots: ends the running one where more is taken than may be, and that can help.
+    ///
+    /// @return whether no more than so much is taken now
+    public final boolean makeWay(long mostTakenBytes) {
+        if (keepsImages && takenBytes() > mostTakenBytes && compactedBytes() <= mostTakenBytes) {
+            runOutOfBudget();
+        }
+        boolean hasMore = true;
+        while (hasMore && takenBytes() > mostTakenBytes) {
+            hasMore = spans.settleSome();
+        }
+        return takenBytes() <= mostTakenBytes;
     }
 
     /// Makes sure of memory for one element of a value that is being read, whose whole size nobody knows yet.
@@ -363,8 +377,7 @@ public class Memory implements DataReader, AutoCloseable {
         }
     }
 
-    /// Ends the running snapshot as one that has [#ranOutOfBudget]: the data need what it holds.
-    public void runOutOfBudget() {
+    private void runOutOfBudget() {
         endSnapshot();
         ranOutOfBudget = true;
     }

@@ -197,6 +197,14 @@ final class Spans {
         return settling != 0 || residentCount > SPARE;
     }
 
+    /// Frees some of what a snapshot that has ended was holding.
+    ///
+    /// @return whether there is more
+    boolean settleSome() {
+        settle(SETTLED_AT_ONCE);
+        return settling != 0;
+    }
+
     private void settle(int most) {
         for (int i = 0; i < most && settling != 0; i++) {
             int span = settling;

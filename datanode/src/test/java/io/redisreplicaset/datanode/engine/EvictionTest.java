@@ -302,4 +302,40 @@ final class EvictionTest {
                 .startsWith("SELECT 0", "MULTI", "SET k v PXAT 1800000000000", "SETRANGE big 1000000 x", "EXEC");
         assertThat(client.client().lastWriteOffset()).isPositive();
     }
+
+    @Test
+    void a_snapshot_goes_on_where_the_data_alone_are_too_many() {
+        fill(0, 4_000);
+        limit("noeviction", -3_000_000);
+        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+        node.core.keyspace().memory().beginSnapshot(8 << 20);
+
+        assertThat(client.send("SET new value")).isEqualTo(OOM);
+
+        assertThat(node.core.keyspace().memory().hasSnapshot()).isTrue();
+    }
+
+    @Test
+    void the_ceiling_of_the_memory_holds_for_clients_and_not_for_what_an_upstream_has_accepted() {
+        node.core.keyspace().memory().ceiling(0);
+
+        node.fromUpstream("SET", "theirs", "1");
+
+        assertThat(client.send("GET theirs")).contains("1");
+        assertThat(client.send("SET mine 1")).startsWith("-OOM");
+    }
+
+    @Test
+    void a_snapshot_gives_way_below_the_ceiling_too() {
+        Memory memory = node.core.keyspace().memory();
+        fill(0, 2_000);
+        memory.beginSnapshot(8 << 20);
+        memory.ceiling(memory.takenBytes() + 1_000_000);
+
+        for (int i = 0; i < 2_000; i++) {
+            assertThat(client.send("SET key:" + i + " " + "y".repeat(1000))).isEqualTo("+OK");
+        }
+
+        assertThat(memory.ranOutOfBudget()).isTrue();
+    }
 }
