@@ -34,6 +34,55 @@ final class RecipesIT {
     }
 
     @Test
+    void a_failover_by_hand_goes_as_the_guides_of_the_days_of_slaves_tell_it() throws IOException {
+        try (NodeProcess old = serving("old");
+                NodeProcess next = serving("next");
+                NodeProcess other = serving("other")) {
+            enslave(next, old);
+            enslave(other, old);
+            write(old, "before", 2);
+            old.killAtOnce();
+
+            try (Wire client = next.wire()) {
+                assertThat(client.say("slaveof", "no", "one")).isEqualTo("OK");
+            }
+            enslave(other, next);
+            try (NodeProcess back = serving("old")) {
+                enslave(back, next);
+                write(next, "after", 2);
+
+                assertThat(next.info("connected_slaves")).isEqualTo("2");
+                assertThat(next.info("sync_partial_ok")).isEqualTo("1");
+                try (Wire client = back.wire()) {
+                    assertThat(client.say("exists", "before", "after")).isEqualTo("2");
+                    assertThat(client.say("info", "replication"))
+                            .contains("role:slave", "slave_repl_offset:", "slave_priority:100", "slave_read_only:1");
+                }
+            }
+        }
+    }
+
+    private NodeProcess serving(String name) throws IOException {
+        Path own = Files.createDirectories(folder.resolve(name));
+        return NodeProcess.serving(Wish.in(own, "--repl-diskless-sync-delay", "0"));
+    }
+
+    private static void enslave(NodeProcess replica, NodeProcess master) throws IOException {
+        try (Wire client = replica.wire()) {
+            assertThat(client.say("slaveof", "127.0.0.1", Integer.toString(master.port())))
+                    .isEqualTo("OK");
+        }
+        replica.awaitInfo("master_link_status", "up");
+    }
+
+    private static void write(NodeProcess master, String key, int replicas) throws IOException {
+        try (Wire client = master.wire()) {
+            assertThat(client.say("set", key, "1")).isEqualTo("OK");
+            assertThat(client.say("wait", Integer.toString(replicas), "0")).isEqualTo(Integer.toString(replicas));
+        }
+    }
+
+    @Test
     void a_file_of_the_days_of_slaves_starts_a_daemon_whose_files_lie_in_its_dir() throws IOException {
         Path file = Files.writeString(folder.resolve("redis.conf"), """
                 daemonize yes
