@@ -49,13 +49,15 @@ public final class Retention {
                 .mapToLong(Retention::bytes)
                 .max()
                 .orElse(0);
-        List<RedisReplicaSetBackup> older =
-                new ArrayList<>(newestFirst.stream().skip(kept).toList());
-        older.stream()
-                .filter(backup -> bytes(backup) > SHRUNK_BY * largestKeptBytes)
-                .findFirst()
-                .ifPresent(older::remove);
-        return older.stream();
+        List<RedisReplicaSetBackup> going = new ArrayList<>();
+        for (RedisReplicaSetBackup older : newestFirst.stream().skip(kept).toList()) {
+            if (bytes(older) > SHRUNK_BY * largestKeptBytes) {
+                largestKeptBytes = bytes(older);
+            } else {
+                going.add(older);
+            }
+        }
+        return going.stream();
     }
 
     private static long bytes(RedisReplicaSetBackup backup) {

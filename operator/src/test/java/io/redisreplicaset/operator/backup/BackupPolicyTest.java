@@ -92,6 +92,12 @@ final class BackupPolicyTest {
         assertThat(surplus(sized(2, 9_000), sized(5, 800), sized(6, 900))).containsExactly("day-2");
     }
 
+    @Test
+    void nor_does_one_that_was_taken_while_the_set_was_being_emptied() {
+        assertThat(surplus(sized(1, 900_000), sized(2, 40_000), sized(3, 200), sized(4, 200)))
+                .isEmpty();
+    }
+
     private static RedisReplicaSetBackup sized(int day, long bytes) {
         RedisReplicaSetBackup backup = backup(day, COMPLETED);
         backup.setStatus(backup.getStatus().withFile("a.rdb", bytes, "a".repeat(64)));
