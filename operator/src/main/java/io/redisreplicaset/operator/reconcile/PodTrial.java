@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.UpdatePace.Hold;
 import java.time.Duration;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class PodTrial {
     /// The refusal may be a policy's, or for a PriorityClass that is made later.
     static final Duration RETRY = Duration.ofSeconds(10);
+
+    /// An update may wait for a person for days, and policies change meanwhile.
+    static final Duration RECHECK = Duration.ofMinutes(1);
 
     /// @param pods the identities of those that exist. Each that is replaced leaves less of a quota to the next
     record Question(String revision, Set<String> pods) {}
@@ -58,8 +62,7 @@ final class PodTrial {
             return;
         }
         boolean isAnswered = answered()
-                .filter(known -> known.refusal().isEmpty()
-                        || clock.instant().isBefore(known.at().plus(RETRY)))
+                .filter(known -> clock.instant().isBefore(known.at().plus(known.refusal().isEmpty() ? RECHECK : RETRY)))
                 .isPresent();
         if (!isAnswered) {
             isAsking = true;
@@ -69,7 +72,7 @@ final class PodTrial {
 
     private void ask(Question asked, Supplier<Optional<String>> dryRun) {
         try {
-            Optional<String> refusal = dryRun.get();
+            Optional<String> refusal = refusalBy(dryRun);
             Optional<String> told = Optional.ofNullable(answer).flatMap(Answer::refusal);
             refusal.filter(_ -> !refusal.equals(told)).ifPresent(tell);
             answer = new Answer(asked, refusal, clock.instant());
@@ -77,6 +80,15 @@ final class PodTrial {
             isAsking = false;
         }
         wake.run();
+    }
+
+    /// Whatever goes wrong holds the update, so somebody has to hear of it.
+    private static Optional<String> refusalBy(Supplier<Optional<String>> dryRun) {
+        try {
+            return dryRun.get();
+        } catch (RuntimeException failed) {
+            return Optional.of("it could not be tried: " + PlainReason.of(failed));
+        }
     }
 
     /// The earlier of that moment and the one at which a refused pod is tried again.

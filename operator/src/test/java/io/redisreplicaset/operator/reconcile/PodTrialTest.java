@@ -87,4 +87,26 @@ final class PodTrialTest {
         assertThat(hold()).contains(new Hold.Undecided());
         assertThat(underWay).hasSize(1);
     }
+
+    @Test
+    void a_yes_is_asked_for_again_while_the_update_waits() {
+        run(TAKEN);
+        answer();
+        set.later(PodTrial.RECHECK);
+
+        run(REFUSED);
+        answer();
+
+        assertThat(hold()).contains(new Hold.Refused("no"));
+    }
+
+    @Test
+    void a_trial_that_breaks_is_told_as_a_refusal() {
+        trial.run(new PodTrial.Question(set.revision, Set.of()), () -> {
+            throw new IllegalStateException("broken");
+        });
+        answer();
+
+        assertThat(heard).containsExactly("it could not be tried: broken", "wake");
+    }
 }
