@@ -126,10 +126,11 @@ public final class Cutover {
         String wait = wasFoundClosed
                 ? "writes were closed before this attempt"
                 : "writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000) + " ms";
-        return "no write was lost, " + wait + ", and the source refuses them "
+        return "no write was lost, " + wait + ", and the source refuses them"
                 + rewriteRefusal
-                        .map(why -> "until it restarts: CONFIG REWRITE answers " + why)
-                        .orElse("from now on")
+                        .map(why -> ". It takes writes again if it restarts, since it could not rewrite its file ("
+                                + why + ")")
+                        .orElse(" from now on")
                 + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
     }
 

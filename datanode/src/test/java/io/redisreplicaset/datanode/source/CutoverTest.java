@@ -99,7 +99,7 @@ final class CutoverTest {
         cutover.answered(Optional.of("ERR Read-only file system"), info(ID, 20), now);
 
         assertThat(holding(20)).isEqualTo(OPEN);
-        assertThat(cutover.outcome(now)).contains("until it restarts", "Read-only file system");
+        assertThat(cutover.outcome(now)).contains("takes writes again if it restarts", "Read-only file system");
     }
 
     @Test
