@@ -1,6 +1,5 @@
 package io.redisreplicaset.operator.failover;
 
-import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.ClusterView;
@@ -35,7 +34,8 @@ final class SetPhase {
         return new FailoverStep(actions, memory, serving < wanted ? Phase.DEGRADED : Phase.RUNNING, count);
     }
 
+    /// The last word of a master that has just been replaced is fresh for a while, too.
     private static boolean serves(ClusterView view, NodeStatus status) {
-        return status.role() == NodeRole.MASTER || view.isSynced(status);
+        return view.servingMaster().filter(status::equals).isPresent() || view.isSynced(status);
     }
 }

@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.Attempt;
 import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.MasterRecord;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetRecord;
 import io.redisreplicaset.operator.topology.SetSketch;
@@ -374,6 +375,16 @@ final class FailoverMachineTest {
     }
 
     // ------------------------------------------------------------------ phase
+
+    @Test
+    void the_last_word_of_a_replaced_master_does_not_count_as_serving() {
+        SetSketch set = SetSketch.running(3);
+        set.record = set.record.withMaster(new MasterRecord(set.voter(1), 2), 1);
+        set.node(1).asMasterOf(2, set.record.config());
+        set.node(2).asReplicaIn(2, 1);
+
+        assertThat(StepUnderTest.of(set).step().phaseReason()).isEqualTo("2 of 3 nodes serve");
+    }
 
     @Test
     void a_set_that_lacks_a_replica_is_degraded() {

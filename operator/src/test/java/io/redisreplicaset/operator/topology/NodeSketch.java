@@ -74,7 +74,7 @@ public final class NodeSketch {
         return asMasterOf(itsEpoch, group);
     }
 
-    NodeSketch asMasterOf(long itsEpoch, VoterGroup group) {
+    public NodeSketch asMasterOf(long itsEpoch, VoterGroup group) {
         holds(itsEpoch, 100);
         role = NodeRole.MASTER;
         label = Optional.of(NodeRole.MASTER);
@@ -86,7 +86,7 @@ public final class NodeSketch {
         return this;
     }
 
-    NodeSketch asReplicaIn(long itsEpoch, int upstreamOrdinal) {
+    public NodeSketch asReplicaIn(long itsEpoch, int upstreamOrdinal) {
         holds(itsEpoch, 100);
         role = NodeRole.REPLICA;
         label = Optional.of(NodeRole.REPLICA);
