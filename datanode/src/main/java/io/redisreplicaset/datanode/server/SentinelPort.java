@@ -28,6 +28,14 @@ final class SentinelPort implements EnginePart {
     /// While clients are connected, the face is at most this far behind the node. A busy node has many turns in it.
     private static final long LOOK_NANOS = 10_000_000;
 
+    /// What a connection is worth as a sign of this node's address, the least first.
+    private enum Witness {
+        NONE,
+        /// A person who logs in as the set's programs do may have come through a tunnel.
+        OVER_LOOPBACK,
+        FROM_AFAR
+    }
+
     private final EngineCore core;
     private final Membership membership;
     private final int nodePort;
@@ -36,7 +44,7 @@ final class SentinelPort implements EnginePart {
     private final SidePort side;
     private final Set<Client> clients = new HashSet<>();
     private String ownHost = "127.0.0.1";
-    private boolean knowsOwnHost;
+    private Witness ownHostBy = Witness.NONE;
     private long epoch;
     private long nextLookNanos;
     private boolean owesLook;
@@ -69,6 +77,10 @@ final class SentinelPort implements EnginePart {
     @Override
     public void clientGone(Client client) {
         clients.remove(client);
+        // A set of one has no peers, and its coordinator may be away when the first client asks.
+        if (witness(client).compareTo(ownHostBy) > 0) {
+            takeOwnHost(client);
+        }
     }
 
     @Override
@@ -94,7 +106,7 @@ final class SentinelPort implements EnginePart {
     private void show(MembershipStatus status) {
         boolean isNewEpoch = status.epoch() != epoch;
         epoch = status.epoch();
-        if (isNewEpoch || !knowsOwnHost) {
+        if (isNewEpoch || ownHostBy == Witness.NONE) {
             learnOwnHost();
         }
         boolean isCutOff =
@@ -108,17 +120,25 @@ final class SentinelPort implements EnginePart {
         }
     }
 
-    /// Nobody tells a node its address, but the coordinator and the peers connect to it. A person who logs in as they
-    /// do may have come through a tunnel, which ends on loopback.
+    /// Nobody tells a node its address, but the coordinator and the peers connect to it.
     private void learnOwnHost() {
         core.clients().all().stream()
-                .filter(Client::isControl)
-                .map(Client::connection)
-                .filter(connection -> connection.localAddress().endsWith(":" + nodePort))
-                .min(Comparator.comparing(Connection::isLoopback))
-                .ifPresent(connection -> {
-                    ownHost = connection.localAddress().replaceAll("^\\[|]?:\\d+$", "");
-                    knowsOwnHost = true;
-                });
+                .filter(client -> witness(client) != Witness.NONE)
+                .max(Comparator.comparing(this::witness))
+                .filter(best -> witness(best).compareTo(ownHostBy) >= 0)
+                .ifPresent(this::takeOwnHost);
+    }
+
+    private Witness witness(Client client) {
+        Connection connection = client.connection();
+        if (!client.isControl() || !connection.localAddress().endsWith(":" + nodePort)) {
+            return Witness.NONE;
+        }
+        return connection.isLoopback() ? Witness.OVER_LOOPBACK : Witness.FROM_AFAR;
+    }
+
+    private void takeOwnHost(Client client) {
+        ownHost = client.connection().localAddress().replaceAll("^\\[|]?:\\d+$", "");
+        ownHostBy = witness(client);
     }
 }

@@ -6,7 +6,11 @@ import static io.redisreplicaset.datanode.wire.SentinelClients.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.persistence.PeerServer;
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +67,24 @@ final class SentinelFaceIT {
                 System.out.println("From the kill to a write, with the face: " + clients.write("after", killed));
             }
             SentinelClients.assertAllWrote("after", set.node(1).port());
+        }
+    }
+
+    @Test
+    void a_set_of_one_names_its_address_while_the_coordinator_is_away() throws IOException {
+        int face = PeerServer.freePort();
+        String directives = "--bind 127.0.0.1 127.0.0.2 --replicaset-id s --replicaset-name kv-0 --requirepass "
+                + PASSWORD + " --replicaset-sentinel-port " + face;
+        try (NodeProcess node = NodeProcess.serving(Wish.in(folder, directives.split(" ")))) {
+            try (Wire coordinator = new Wire(new Socket(), new InetSocketAddress("127.0.0.2", node.port()))) {
+                coordinator.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD);
+                Status fenced = Status.of(coordinator.call("REPLICASET", "FENCE", "s", "1", "operator"));
+                coordinator.say("REPLICASET", "PROMOTE", "s", "1", "operator", "1", fenced.text("nodeId"));
+            }
+            await(() -> !ask(node.port(), "CLIENT", "LIST").contains("user=replicaset"));
+
+            assertThat(ask(face, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
+                    .isEqualTo("[127.0.0.2, " + node.port() + "]");
         }
     }
 

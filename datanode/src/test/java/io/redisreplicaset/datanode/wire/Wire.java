@@ -29,10 +29,14 @@ public final class Wire implements AutoCloseable {
 
     /// @param socket not connected yet
     Wire(Socket socket, int port) {
+        this(socket, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    Wire(Socket socket, InetSocketAddress node) {
         this.socket = socket;
         try {
             socket.setTcpNoDelay(true);
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), (int) PATIENCE.toMillis());
+            socket.connect(node, (int) PATIENCE.toMillis());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
