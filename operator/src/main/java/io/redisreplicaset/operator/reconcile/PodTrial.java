@@ -62,7 +62,8 @@ final class PodTrial {
             return;
         }
         boolean isAnswered = answered()
-                .filter(known -> clock.instant().isBefore(known.at().plus(known.refusal().isEmpty() ? RECHECK : RETRY)))
+                .filter(known ->
+                        clock.instant().isBefore(known.at().plus(known.refusal().isEmpty() ? RECHECK : RETRY)))
                 .isPresent();
         if (!isAnswered) {
             isAsking = true;
