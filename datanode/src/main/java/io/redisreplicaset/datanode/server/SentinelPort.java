@@ -83,6 +83,14 @@ final class SentinelPort implements EnginePart {
         }
     }
 
+    /// Also while nobody asks: a peer that has told of a later epoch may restart, and tell of it no more.
+    @Override
+    public void tick(long nowNanos) {
+        if (clients.isEmpty()) {
+            look();
+        }
+    }
+
     @Override
     public void endOfTurn(long nowNanos) {
         owesLook = !clients.isEmpty();

@@ -71,6 +71,30 @@ final class SentinelFaceIT {
     }
 
     @Test
+    void an_epoch_that_was_heard_of_while_nobody_asked_is_not_forgotten() throws IOException {
+        try (MemberSet set = MemberSet.start(folder, 0)) {
+            start(set, 3);
+            List<String> voters = set.voters();
+            set.node(0).process().killAtOnce();
+            set.node(1).fence(2, MemberSet.COORDINATOR);
+            set.node(1).promote(2, MemberSet.COORDINATOR, 2, voters);
+            await(() -> hears(set.node(2), "master", "2"));
+
+            set.node(1).process().killAtOnce();
+            set.node(1).startAgain();
+            await(() -> !hears(set.node(2), "master", "2"));
+
+            assertThat(ask(ports.get(2), "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
+                    .isEmpty();
+        }
+    }
+
+    private static boolean hears(Member node, String role, String epoch) {
+        return node.status().rows("peers").stream()
+                .anyMatch(peer -> peer.subList(peer.size() - 2, peer.size()).equals(List.of(role, epoch)));
+    }
+
+    @Test
     void a_set_of_one_names_its_address_while_the_coordinator_is_away() throws IOException {
         int face = PeerServer.freePort();
         String directives = "--bind 127.0.0.1 127.0.0.2 --replicaset-id s --replicaset-name kv-0 --requirepass "
