@@ -1,16 +1,13 @@
 package io.redisreplicaset.datanode.transport;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.socket.DuplexChannel;
 import io.redisreplicaset.datanode.login.LoginCall;
 import io.redisreplicaset.datanode.membership.MasterRoute;
@@ -102,13 +99,9 @@ final class MasterLink extends ChannelInboundHandlerAdapter {
         if (isAbandoned) {
             return;
         }
-        ChannelFuture opening = new Bootstrap()
-                .group(owner.eventLoop())
-                .channelFactory(() -> owner.encryption().ofPassage(owner.kind().client()))
+        ChannelFuture opening = owner.dial(
+                        () -> owner.encryption().ofPassage(owner.kind().client()))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(OwnerLoop.READ_BYTES))
                 .handler(this)
                 .connect(target);
         channel = opening.channel();

@@ -1,6 +1,11 @@
 package io.redisreplicaset.datanode.transport;
 
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.ManualIoEventLoop;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Clock;
@@ -59,6 +64,16 @@ public final class OwnerLoop {
     /// A socket for a link to another node or to a Sentinel. One with TLS counts as connected behind its handshake.
     Channel newLink() {
         return encryption.ofLink(kind.client(), Directives.TLS_REPLICATION);
+    }
+
+    /// Opens a connection on this loop that sends at once, and reads as much at a time as a client's does.
+    Bootstrap dial(ChannelFactory<Channel> sockets) {
+        return new Bootstrap()
+                .group(loop)
+                .channelFactory(sockets)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES));
     }
 
     SpareLinks spareUpstream() {

@@ -1,13 +1,9 @@
 package io.redisreplicaset.datanode.transport;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
@@ -79,13 +75,8 @@ final class SpareLinks {
             if (!spares.contains(this)) {
                 return;
             }
-            ChannelFuture opening = new Bootstrap()
-                    .group(owner.eventLoop())
-                    .channelFactory(
+            ChannelFuture opening = owner.dial(
                             () -> owner.encryption().ofPassage(owner.kind().client()))
-                    .option(ChannelOption.TCP_NODELAY, true)
-                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                    .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(OwnerLoop.READ_BYTES))
                     .handler(this)
                     .connect(target);
             channel = opening.channel();

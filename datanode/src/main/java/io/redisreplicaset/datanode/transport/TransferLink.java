@@ -1,14 +1,11 @@
 package io.redisreplicaset.datanode.transport;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.redisreplicaset.datanode.command.KeyBytes;
 import io.redisreplicaset.datanode.command.KeyTransfer;
 import io.redisreplicaset.datanode.command.KeyTransfer.Failure;
@@ -115,13 +112,9 @@ final class TransferLink extends ChannelInboundHandlerAdapter {
             return;
         }
         long timeoutMillis = waiting.target().timeoutMillis();
-        ChannelFuture opening = new Bootstrap()
-                .group(owner.eventLoop())
-                .channelFactory(() -> owner.encryption().ofLink(owner.kind().client(), Directives.TLS_CLUSTER))
+        ChannelFuture opening = owner.dial(
+                        () -> owner.encryption().ofLink(owner.kind().client(), Directives.TLS_CLUSTER))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Math.min(timeoutMillis, Integer.MAX_VALUE))
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(OwnerLoop.READ_BYTES))
                 .handler(this)
                 .connect(target);
         channel = opening.channel();
