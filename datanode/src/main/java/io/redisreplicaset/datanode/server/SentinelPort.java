@@ -67,6 +67,10 @@ final class SentinelPort implements EnginePart {
     @Override
     public void clientCame(Client client) {
         if (client.connection().localAddress().endsWith(portSuffix)) {
+            if (ownHostBy == Witness.OVER_LOOPBACK) {
+                // A peer may have connected since.
+                learnOwnHost();
+            }
             // What happened while nobody listened is no news for this client.
             look();
             client.sidePort(side);
