@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// A member of a set as Sentinel-aware clients see it: it answers their questions and publishes their events from what
 /// its heartbeats tell. It decides nothing: the set's own protocol elects.
 ///
-/// A master is named only on its own word, and only where this node has seen no higher epoch. During an election
-/// nobody is named, and clients ask again.
+/// A master is named only on its own word, and only where this node has seen no higher epoch. A node that has promised
+/// a later epoch names nobody, and clients ask again.
 public final class SetFace implements SentinelAnswers {
     private static final RespValue ONLY_TELLS = new RespValue.Failure(
             "ERR This port only tells who is master: a set elects by its own protocol, and takes no part in Sentinel's");
