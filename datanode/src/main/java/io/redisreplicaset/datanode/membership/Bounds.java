@@ -60,4 +60,9 @@ public final class Bounds {
     private static boolean isAsciiLetterOrDigit(int c) {
         return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
     }
+
+    /// An epoch that nobody can have reached by elections: see [#MAX_EPOCH_STEP].
+    static boolean isBeyondReach(long epoch, long promisedEpoch) {
+        return epoch - promisedEpoch > MAX_EPOCH_STEP;
+    }
 }

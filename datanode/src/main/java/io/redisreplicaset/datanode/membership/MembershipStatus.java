@@ -29,4 +29,9 @@ public record MembershipStatus(
         boolean writesOpen,
         boolean paused,
         boolean shuttingDown,
-        List<PeerStatus> peers) {}
+        List<PeerStatus> peers) {
+    /// Whether this node takes such an epoch for a lie.
+    public boolean isBeyondReach(long heardEpoch) {
+        return Bounds.isBeyondReach(heardEpoch, promisedEpoch);
+    }
+}

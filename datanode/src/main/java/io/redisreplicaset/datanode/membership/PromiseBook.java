@@ -86,9 +86,8 @@ final class PromiseBook {
         return epoch == durable.promisedEpoch() && coordinator.equals(durable.promisedTo());
     }
 
-    /// An epoch that nobody can have reached by elections: see [Bounds#MAX_EPOCH_STEP].
     boolean isBeyondReach(long epoch) {
-        return epoch - meta.promisedEpoch() > Bounds.MAX_EPOCH_STEP;
+        return Bounds.isBeyondReach(epoch, meta.promisedEpoch());
     }
 
     long highestInReach() {

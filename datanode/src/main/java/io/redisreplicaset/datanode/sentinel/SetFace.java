@@ -60,6 +60,7 @@ public final class SetFace implements SentinelAnswers {
         voters = status.voters();
         newestEpoch = members.stream()
                 .mapToLong(Member::epoch)
+                .filter(heard -> !status.isBeyondReach(heard))
                 .reduce(Math.max(newestEpoch, status.promisedEpoch()), Math::max);
         master = members.stream()
                 .filter(each -> each.is(Role.MASTER) && each.epoch() == newestEpoch)

@@ -86,6 +86,15 @@ final class SetFaceTest {
     }
 
     @Test
+    void an_epoch_that_no_election_can_have_reached_changes_nothing() {
+        PeerStatus master = peer("b", "master", 1, true);
+
+        see(Role.REPLICA, 1, 1, false, master, peer("c", "master", 2_000_000_000, true));
+
+        assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[b, 6379]");
+    }
+
+    @Test
     void a_master_that_is_cut_off_does_not_name_itself() {
         see(Role.MASTER, 1, 1, false, peer("b", "replica", 1, true));
         assertThat(ask(Subcommand.GET_MASTER_ADDR_BY_NAME)).isEqualTo("[a, 6379]");
