@@ -86,6 +86,23 @@ groups:
         annotations:
           summary: "No node of {{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} takes writes."
           runbook_url: RUNBOOK.md#rrswritesclosed
+      - alert: RrsMemoryFilling
+        expr: |
+          max by (namespace, redisreplicaset_io_set) (
+            rrs_node_memory_used_bytes / (rrs_node_memory_max_bytes > 0) unless rrs_node_memory_evicts == 1
+          ) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} uses {{ $value | humanizePercentage }} of its maxmemory."
+          runbook_url: RUNBOOK.md#rrsmemoryfilling
+      - alert: RrsOutOfMemory
+        expr: sum by (namespace, redisreplicaset_io_set) (increase(rrs_node_memory_refusals_total[2m])) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} keeps refusing requests for want of memory."
+          runbook_url: RUNBOOK.md#rrsoutofmemory
       - alert: RrsSourceBehind
         expr: >-
           max by (namespace, redisreplicaset_io_set) (rrs_node_source_failing) == 1

@@ -23,6 +23,10 @@ public final class ErrorCounts {
         }
     }
 
+    public long of(String kind) {
+        return counts.getOrDefault(kind, 0L);
+    }
+
     /// Tells each kind and its count, in alphabetical order.
     public void forEach(BiConsumer<String, Long> reader) {
         counts.forEach(reader);

@@ -99,6 +99,7 @@ final class Admin implements EnginePart {
                 service(status),
                 member(status),
                 keys(),
+                memory(),
                 traffic(replicas),
                 replication(replicas),
                 source(),
@@ -124,6 +125,15 @@ final class Admin implements EnginePart {
     private NodeView.Keys keys() {
         NodeStats stats = core.stats();
         return new NodeView.Keys(core.keyspace().size(), stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses);
+    }
+
+    private NodeView.Memory memory() {
+        return new NodeView.Memory(
+                core.memoryUse().usedBytes(),
+                core.memoryUse().maxBytes(),
+                core.settings().get(Directives.MAX_MEMORY_POLICY).startsWith("allkeys-"),
+                core.stats().evictedKeys,
+                core.stats().errors().of("OOM"));
     }
 
     private NodeView.Traffic traffic(long replicas) {

@@ -24,6 +24,7 @@ final class NodeMetrics {
         describeService(new Group<>(NodeView::service));
         describeMember(new Group<>(NodeView::member));
         describeKeys(new Group<>(NodeView::keys));
+        describeMemory(new Group<>(NodeView::memory));
         describeTraffic(new Group<>(NodeView::traffic));
         describeReplication(new Group<>(NodeView::replication));
         describeSource(new Group<>(NodeView::source));
@@ -85,6 +86,15 @@ final class NodeMetrics {
         keys.counter("rrs.node.expired.keys", "Keys expired.", NodeView.Keys::expired);
         keys.counter("rrs.node.keyspace.hits", "Lookups that found a key.", NodeView.Keys::hits);
         keys.counter("rrs.node.keyspace.misses", "Lookups that found none.", NodeView.Keys::misses);
+    }
+
+    private static void describeMemory(Group<NodeView.Memory> memory) {
+        memory.gauge("rrs.node.memory.used.bytes", "What counts towards maxmemory.", NodeView.Memory::usedBytes);
+        memory.gauge("rrs.node.memory.max.bytes", "The maxmemory in force.", NodeView.Memory::maxBytes);
+        memory.gauge(
+                "rrs.node.memory.evicts", "1 where any key may be evicted to make room.", now -> truth(now.evicts()));
+        memory.counter("rrs.node.evicted.keys", "Keys evicted to make room.", NodeView.Memory::evictedKeys);
+        memory.counter("rrs.node.memory.refusals", "Requests answered with -OOM.", NodeView.Memory::refusals);
     }
 
     private static void describeTraffic(Group<NodeView.Traffic> traffic) {

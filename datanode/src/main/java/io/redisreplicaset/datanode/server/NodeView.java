@@ -10,6 +10,7 @@ record NodeView(
         Service service,
         Member member,
         Keys keys,
+        Memory memory,
         Traffic traffic,
         Replication replication,
         Source source,
@@ -33,6 +34,12 @@ record NodeView(
 
     /// The keys of all databases, and how they were asked for since the start.
     record Keys(long present, long expired, long hits, long misses) {}
+
+    /// How full the node is, and what has come of that since the start.
+    ///
+    /// @param evicts at `maxBytes` any key may go to make room, so that to be full is no trouble
+    /// @param refusals replies that began with `OOM`
+    record Memory(long usedBytes, long maxBytes, boolean evicts, long evictedKeys, long refusals) {}
 
     /// What clients have brought since the start.
     ///
@@ -62,6 +69,7 @@ record NodeView(
                 new Service("starting", "the node is starting", true, false),
                 new Member(0, 0, false),
                 new Keys(0, 0, 0, 0),
+                new Memory(0, 0, false, 0, 0),
                 new Traffic(0, 0, 0, 0, 0, 0),
                 new Replication(0, 0, -1, 0, 0, 0),
                 Source.NONE,

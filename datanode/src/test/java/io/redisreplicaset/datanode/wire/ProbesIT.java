@@ -66,6 +66,34 @@ final class ProbesIT {
     }
 
     @Test
+    void the_metrics_tell_how_full_a_node_is_and_what_came_of_it() throws IOException {
+        int admin = PeerServer.freePort();
+        Wish probed = Wish.in(folder, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1");
+        try (Server node = NodeProcess.serving(probed);
+                Wire client = node.wire()) {
+            client.say("SET", "key", "x".repeat(100_000));
+            client.say("CONFIG", "SET", "maxmemory", "1000");
+            client.send("SET", "other", "value");
+            awaitMetrics(
+                    admin,
+                    "rrs_node_memory_used_bytes \\d{6}",
+                    "rrs_node_memory_max_bytes 1000.0",
+                    "rrs_node_memory_evicts 0.0",
+                    "rrs_node_memory_refusals_total 1.0");
+
+            client.send("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+            awaitMetrics(admin, "rrs_node_memory_evicts 1.0", "rrs_node_evicted_keys_total 1.0");
+        }
+    }
+
+    private static void awaitMetrics(int port, String... patterns) {
+        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+            String metrics = get(port, "/metrics").body;
+            assertThat(patterns).allSatisfy(pattern -> assertThat(metrics).containsPattern(pattern));
+        });
+    }
+
+    @Test
     void a_node_that_loads_is_alive_and_says_how_far_it_is() throws IOException {
         try (Server node = NodeProcess.serving(Wish.in(folder));
                 Wire client = node.wire()) {
