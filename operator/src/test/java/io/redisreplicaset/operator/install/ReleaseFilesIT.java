@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.redisreplicaset.operator.CommittedFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The parts of `make release` that take no minutes: signatures, and one name for images of two kinds.
+/// The parts of `make release` that take no minutes: signatures, krew's manifest, and one name for images of two kinds.
 final class ReleaseFilesIT {
     private static final String IMAGE = """
             echo $1 >file && $CONFIG/image/layer layer.tar file=file
@@ -68,6 +69,22 @@ final class ReleaseFilesIT {
         }
         assertThat(run("$CONFIG/image/index both.tar amd64.tar amd64.tar").printed())
                 .contains("wanted images of one name, and one for each architecture");
+    }
+
+    @Test
+    void krews_manifest_names_the_archive_and_the_launcher_in_it() throws Exception {
+        String checksum = succeed("echo programs | tee redisreplicaset-1.2.3.tar.gz | sha256sum | cut -d' ' -f1");
+
+        JsonNode spec = new YAMLMapper()
+                .readTree(succeed("$CONFIG/release/krew ./redisreplicaset-1.2.3.tar.gz https://example.org/get/"))
+                .path("spec");
+
+        JsonNode platform = spec.at("/platforms/0");
+        assertThat(spec.path("version").asText()).isEqualTo("v1.2.3");
+        assertThat(platform.path("uri").asText()).isEqualTo("https://example.org/get/redisreplicaset-1.2.3.tar.gz");
+        assertThat(platform.path("sha256").asText()).isEqualTo(checksum.strip());
+        Path programs = new CommittedFile("operator/src/main/dist").path();
+        assertThat(programs.resolve(platform.path("bin").asText())).isExecutable();
     }
 
     private JsonNode json(JsonNode descriptor) throws IOException, InterruptedException {
