@@ -37,14 +37,14 @@ final class Admission {
         this.makeRoom = makeRoom;
     }
 
-    /// @param isMeanwhile another request is half done. Eviction would take its keys, and cut its changes in two
+    /// @param servesDuringScript another request is half done. Eviction would take its keys, and cut its changes in two
     /// @throws ErrorReply the command may not run
-    void admit(Client client, EffectiveFlags flags, Request request, boolean isMeanwhile) {
+    void admit(Client client, EffectiveFlags flags, Request request, boolean servesDuringScript) {
         CommandSpec spec = flags.spec();
         if (client.isUpstream()) {
             requirePartOfHistory(flags);
             // A replica may be set to evict, but what its upstream sends runs with or without room.
-            boolean _ = !isMeanwhile && now.isReplica() && makeRoom.getAsBoolean();
+            boolean _ = !servesDuringScript && now.isReplica() && makeRoom.getAsBoolean();
             hadMemory = true;
             return;
         }
@@ -52,7 +52,7 @@ final class Admission {
             throw new ErrorReply("NOAUTH Authentication required.");
         }
         access.require(client, spec, request);
-        if (!isMeanwhile) {
+        if (!servesDuringScript) {
             hadMemory = makeRoom.getAsBoolean();
         }
         // What is queued in a transaction takes memory, whatever it does.

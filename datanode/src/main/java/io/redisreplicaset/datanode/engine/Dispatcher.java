@@ -38,6 +38,7 @@ final class Dispatcher {
     private final Clock clock;
     private final Client nobody;
     private final EngineCore core;
+    private final RequestProgress progress = new RequestProgress();
 
     /// A command that a script runs.
     private final Invocation scripted;
@@ -48,13 +49,7 @@ final class Dispatcher {
     private boolean isBetweenTurns;
 
     /// A script waits while others are served.
-    private boolean isMeanwhile;
-
-    /// The request that is being run has changed data so far.
-    private boolean hasChanged;
-
-    /// This node wrote the history when that request began, and was deposed while others were served in its middle.
-    private boolean isDeposed;
+    private boolean servesDuringScript;
 
     /// A copy of the setting, which is looked at for every command.
     private boolean tracksLatencies;
@@ -160,8 +155,8 @@ final class Dispatcher {
             }
             spec = spec.as(node, request);
             EffectiveFlags flags = spec.within(client.transaction());
-            admission.admit(client, flags, request, isMeanwhile);
-            if (!isMeanwhile) {
+            admission.admit(client, flags, request, servesDuringScript);
+            if (!servesDuringScript) {
                 node.invalidations().begins(client);
                 replyMark = spoken.length();
             }
@@ -173,11 +168,10 @@ final class Dispatcher {
             }
             if (flags.isQueued()) {
                 queue(client, spec, request, spoken);
-            } else if (isMeanwhile) {
+            } else if (servesDuringScript) {
                 call(client, spec, request, spoken, burst.invocation, false);
             } else {
-                hasChanged = false;
-                isDeposed = false;
+                progress.begin();
                 call(client, spec, request, spoken, burst.invocation, false);
                 commit(client, spec, spoken, replyMark);
             }
@@ -192,7 +186,7 @@ final class Dispatcher {
         if (!client.isParked() && (client.replyMode() != Client.ReplyMode.ON || isMuted)) {
             burst.muted.settleReplyMode(client, reply, isMuted);
         }
-        if (!isMeanwhile) {
+        if (!servesDuringScript) {
             node.invalidations().ends(client, spec);
         }
     }
@@ -203,7 +197,7 @@ final class Dispatcher {
         if (propagation.commit(spec.has(CommandFlag.TOUCHES_ARBITRARY_KEYS))) {
             client.lastWriteOffset(node.replication().offset());
         }
-        if (isDeposed && hasChanged) {
+        if (progress.isOrphaned()) {
             reply.truncate(replyMark);
             client.closeAfterReply();
             client.connection().close();
@@ -224,7 +218,7 @@ final class Dispatcher {
         if (pause.holds(flags, burst.nowMillis) && mayWait(client, spec)) {
             return Parking.Until.END_OF_PAUSE;
         }
-        if (isMeanwhile && !spec.has(CommandFlag.ALLOW_BUSY)) {
+        if (servesDuringScript && !spec.has(CommandFlag.ALLOW_BUSY)) {
             // EXEC, too: what was queued came before the script.
             throw node.scripts().busy();
         }
@@ -269,41 +263,41 @@ final class Dispatcher {
     }
 
     /// Whether requests are run in the middle of a script.
-    boolean isMeanwhile() {
-        return isMeanwhile;
+    boolean servesDuringScript() {
+        return servesDuringScript;
     }
 
     /// Whether the request that is being run has changed data so far: that of the script, where others are served.
     boolean hasChanged() {
-        return hasChanged;
+        return progress.hasChanged();
     }
 
     /// Only a request that is in the middle of its changes goes on with them where this node was deposed meanwhile.
     ///
     /// @throws ErrorReply it has changed nothing yet
     void requireMayChange() {
-        if (isDeposed && !hasChanged) {
+        if (!progress.mayChange()) {
             throw new ErrorReply("READONLY This node is not the master of its set");
         }
     }
 
     /// Lets requests of other clients run in the middle of a script. Behind them all is as it was, but for the node's
     /// role.
-    void meanwhile(Runnable served) {
+    void serveDuringScript(Runnable served) {
         Burst ofScript = burst;
-        boolean wroteHistory = isDeposed || node.replication().writesHistory();
+        boolean wroteHistory = node.replication().writesHistory();
         burst = new Burst();
         readClocks();
-        isMeanwhile = true;
+        servesDuringScript = true;
         isBetweenTurns = false;
         try {
             served.run();
         } finally {
             isBetweenTurns = true;
-            isMeanwhile = false;
+            servesDuringScript = false;
             burst = ofScript;
-            isDeposed = wroteHistory && !node.replication().writesHistory();
-            propagation.staysOpen(isDeposed && hasChanged);
+            progress.resumed(wroteHistory, node.replication().writesHistory());
+            propagation.staysOpen(progress.isOrphaned());
         }
     }
 
@@ -394,7 +388,9 @@ final class Dispatcher {
         }
         propagation.gather(in);
         if (!client.isUpstream()) {
-            hasChanged |= !isMeanwhile && (in.dirty() > 0 || propagation.hasGathered());
+            if (!servesDuringScript && (in.dirty() > 0 || propagation.hasGathered())) {
+                progress.changed();
+            }
             // PFCOUNT is no write: what it notes in a key of the master leaves it a key of the master.
             if (in.dirty() > 0
                     && spec.has(CommandFlag.WRITE)

@@ -135,7 +135,7 @@ public final class Engine {
     private void serveMeanwhile() {
         RespWriter ofTheScript = replies;
         replies = newReplies();
-        dispatcher.meanwhile(connections);
+        dispatcher.serveDuringScript(connections);
         replies = ofTheScript;
     }
 
@@ -232,7 +232,7 @@ public final class Engine {
             parked.add(client);
             return false;
         }
-        if (!dispatcher.isMeanwhile()) {
+        if (!dispatcher.servesDuringScript()) {
             blocked.serve();
         }
         if (replies.length() > MAX_GATHERED_BYTES && !client.isReplica()) {
@@ -295,13 +295,13 @@ public final class Engine {
 
     /// Whether what comes from upstream waits: CLIENT PAUSE holds a replica's data as it is, and so does a script.
     public boolean holdsUpstream() {
-        return dispatcher.isMeanwhile()
+        return dispatcher.servesDuringScript()
                 || core.journal().holdsUpstream()
                 || pause.isPausedByClient(core.clock().unixMillis());
     }
 
     public boolean isInScript() {
-        return dispatcher.isMeanwhile();
+        return dispatcher.servesDuringScript();
     }
 
     /// Begins to run what has come from upstream at once.

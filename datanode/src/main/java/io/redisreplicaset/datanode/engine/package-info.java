@@ -31,6 +31,7 @@
 /// | [EngineCore] | what all parts share: data, history, clients, settings, clock |
 /// | [EnginePart] | a part that has work to do by the clock and at the end of each turn |
 /// | [Dispatcher] | from a request to its reply |
+/// | `RequestProgress` | what becomes of a script whose node is deposed while it runs |
 /// | `CommandLookup` | which command a request names |
 /// | `CommandFailures` | what follows when a command is refused or fails |
 /// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
