@@ -177,7 +177,7 @@ public final class Client {
         isAuthenticated = true;
     }
 
-    /// It has shown nothing, and is whom every connection begins as.
+    /// As every connection begins: the default user, and authenticated only where that needs no password.
     public void anonymous(User ofNewcomers) {
         user = ofNewcomers;
         isAuthenticated = ofNewcomers.admitsEverybody();

@@ -194,7 +194,7 @@ public final class CommandSpec {
         if (has(CommandFlag.WRITE)) {
             all.add(Category.WRITE);
         }
-        // Who may read may not run scripts for that reason.
+        // +@read must not grant EVAL_RO.
         if (has(CommandFlag.READONLY) && !all.contains(Category.SCRIPTING)) {
             all.add(Category.READ);
         }

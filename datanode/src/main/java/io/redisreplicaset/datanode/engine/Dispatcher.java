@@ -320,7 +320,7 @@ final class Dispatcher {
     private void call(
             Client client, CommandSpec spec, Request request, RespWriter reply, Invocation in, boolean inTransaction) {
         client.lastCommand(spec);
-        // What EXEC executes comes here by itself.
+        // Each queued command passes here, so the flags that EXEC has from them are not needed.
         burst.touchedData |= spec.within(null).isData();
         CommandHandler handler = spec.handler();
         if (handler == null) {
@@ -356,8 +356,8 @@ final class Dispatcher {
         finish(client, spec, request, in);
     }
 
-    /// A reply need not be finished for which its client would be closed. But what changes data is always finished, and
-    /// what comes behind the reply has its place.
+    /// A read stops once its reply passes the hard limit at which its client is closed anyway. A write always finishes,
+    /// and pushes that follow the reply are not bound by that limit.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
         boolean mayBeGivenUp =
                 in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.swallow(reply);
@@ -407,7 +407,7 @@ final class Dispatcher {
         }
         long slowMicros = node.settings().whole(Directives.SLOWLOG_SLOWER_THAN_MICROS);
         boolean isSlow = slowMicros >= 0 && took / 1000 >= slowMicros;
-        // What a request does when another server has answered is short, and would be shown as a second one.
+        // MIGRATE runs a second time when the other server has answered: it is logged only once.
         if (isSlow && !spec.has(CommandFlag.SKIP_SLOWLOG) && client.transferred() == null) {
             node.slowLog()
                     .add(

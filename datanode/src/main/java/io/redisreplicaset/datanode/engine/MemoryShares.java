@@ -94,7 +94,7 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
         return Math.max(rest(), maxDataBytes / 4 * 5);
     }
 
-    /// Where even a request ends that has begun below `maxmemory`. One that adds no more than it brings never gets
+    /// The hard limit, at which a running request gets `-OOM`. A request that adds no more than it brings never gets
     /// here. What is above [#takenBytes] is borrowed from the heap and the buffers, which are seldom full.
     long ceilingBytes(long maxDataBytes) {
         return bufferBytes == 0 ? Long.MAX_VALUE : takenBytes(maxDataBytes) + changesBytes();

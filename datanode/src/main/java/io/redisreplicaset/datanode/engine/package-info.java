@@ -23,13 +23,17 @@
 ///   engine                            the turn
 /// ```
 ///
-/// | file | what |
+/// | the turn | duty |
 /// |---|---|
 /// | [Engine] | the entrance: clients, their requests, and the turns |
 /// | `EngineNode` | the parts of the node, as commands reach them |
 /// | `EngineControl` | what commands ask of the engine itself: pauses, INFO, DEBUG, SHUTDOWN |
 /// | [EngineCore] | what all parts share: data, history, clients, settings, clock |
 /// | [EnginePart] | a part that has work to do by the clock and at the end of each turn |
+/// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | ports: time, log lines, the process |
+///
+/// | a request | duty |
+/// |---|---|
 /// | [Dispatcher] | from a request to its reply |
 /// | `RequestProgress` | what becomes of a script whose node is deposed while it runs |
 /// | `CommandLookup` | which command a request names |
@@ -37,6 +41,11 @@
 /// | `MutedReplies` | CLIENT REPLY OFF and SKIP |
 /// | `LookAhead` | fetches the keys of pipelined requests before they run |
 /// | [Admission], [Circumstances], [DataGate] | whether a command may run, as this node is now |
+/// | `Scripts`, `ScriptRun`, `ScriptHeap` | scripts, the commands that they call, and the memory that they take |
+/// | [Functions] | the libraries of functions, as data |
+///
+/// | clients, and what they wait for | duty |
+/// |---|---|
 /// | [ConnectionLimit] | `maxclients`, and the places that are kept for the set |
 /// | [PauseGate], [WriteHold], `ParkedClients` | which requests wait, and what becomes of those that do |
 /// | `AckWaits` | the clients in WAIT and WAITAOF, ordered so that a turn looks at few of them |
@@ -44,33 +53,39 @@
 /// | `FreedClients` | clients that have waited, and have sent more meanwhile |
 /// | `CarriedClients`, `ClientState` | clients that go on at the next master; what goes with each |
 /// | `IdleClients` | `timeout`: clients that have asked for nothing for long |
-/// | [Propagation] | what commands changed, as bytes of the history |
-/// | [Journal] | the same on its way to the append-only file |
-/// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
 /// | [ReplyGate] | holds replies back until a quorum, or the disk, has what they tell of |
 /// | [OutputRoom] | what replies may take until they have left: who is slowed down, who is closed |
-/// | [SetMembership] | what replication asks and tells the set's membership |
+///
+/// | the history | duty |
+/// |---|---|
+/// | [Propagation] | what commands changed, as bytes of the history |
 /// | [GatheredCommands] | the changes of one request, until they are appended to the history |
+/// | [Journal] | the same on its way to the append-only file |
+/// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
+/// | [SetMembership] | what replication asks and tells the set's membership |
 /// | [UnappliedCommand] | a command of the history that failed here |
 /// | [ReplicaStrayReply] | closes a replica's connection before a reply gets into its stream |
-/// | `Scripts`, `ScriptRun`, `ScriptHeap` | scripts, the commands that they call, and the memory that they take |
-/// | [Functions] | the libraries of functions, as data |
+///
+/// | expiry and memory | duty |
+/// |---|---|
 /// | [Expiry] | who deletes expired keys, and when |
 /// | `OwnDeletions` | deletes what no client has deleted, and tells everybody |
 /// | `ExpirySweeps` | when expired keys are looked for that nobody asks for |
 /// | [Eviction], [MemoryUse], [MemoryShares] | `maxmemory`: which keys go, what is used, and how much may be |
-/// | `FreeHeap` | whether the heap has room for something large at this moment |
 /// | [ClientEviction] | `maxmemory-clients`: which clients go |
 /// | [MemoryUpkeep] | gives memory back that the data left |
+/// | [MemoryRoom] | how much memory there is for data that come all at once |
+/// | `FreeHeap` | whether the heap has room for something large at this moment |
+///
+/// | settings and reports | duty |
+/// |---|---|
 /// | [ConfigChanges] | what settings ask for, at the start and by CONFIG SET; CONFIG REWRITE |
 /// | [Certificates] | what the node tells of its TLS |
 /// | [Monitors] | MONITOR |
 /// | [InfoReport], `MemoryLines`, [InfoSource] | INFO, and who adds lines to it |
-/// | [MemoryRoom] | how much memory there is for data that come all at once |
 /// | [LoadProgress] | how far a snapshot is that is being loaded |
 /// | [Rates], [ProcessorTime], `TurnTimer` | speeds, processor time and the longest turn, for INFO |
 /// | `ResidentMemory` | what the whole process takes, for INFO |
-/// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | ports: time, log lines, the process |
 @NullMarked
 package io.redisreplicaset.datanode.engine;
 

@@ -116,7 +116,7 @@ public final class Keyspace {
             if (!hasRemains()) {
                 return false;
             }
-            // They would wait for the end of the script or transaction that has deleted them.
+            // Deleted values are otherwise freed only after the script or transaction that has deleted them.
             remains.free(BUCKETS_A_SLICE);
         }
         return parts.provision().prepare(bytes, pieces, databases);

@@ -86,8 +86,7 @@ public final class UpstreamFollower {
         return running == null ? 0 : running.pendingBytes() + inbox.size();
     }
 
-    /// Bytes of the snapshot that have come, and that will come in all (0 where nobody knows); null outside of a
-    /// sync.
+    /// The reader of the snapshot that is coming; null outside of a sync.
     @Nullable
     public SnapshotReader snapshot() {
         return snapshot;
