@@ -1,5 +1,5 @@
-/// What keys hold: lists, sets, hashes, sorted sets and streams, each a class with all that is done to it. (Strings
-/// lie in the records of their keys: see `keyspace`.)
+/// What keys hold: lists, sets, hashes, sorted sets and streams, each a class with all that changes, copies, moves and
+/// frees it. (Strings lie in the records of their keys: see `keyspace`.)
 ///
 /// | file | duty |
 /// |---|---|
@@ -22,6 +22,11 @@
 ///
 /// The objects are light views of bytes, as those of `structure`, of which they are made. Whoever changes a value
 /// removes the key when it is empty: a key without elements does not exist, but for a stream.
+///
+/// A type's digest and its form in a dump are not in its class: they are made of an [ElementWalk], which the snapshot's
+/// thread may hold, while only the owner may hold a [Compound]. To add a type, add its [Encoding] and follow the
+/// compiler to the switches that have no `default`: [Compound], [ElementWalk], `DatasetDigest` in `keyspace`, and
+/// `ValueFormats` in `persistence.rdb`, whose `FilledValue` makes one of a dump.
 @NullMarked
 package io.redisreplicaset.datanode.value;
 
