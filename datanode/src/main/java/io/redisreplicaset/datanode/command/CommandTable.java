@@ -89,6 +89,12 @@ public final class CommandTable {
         return byName.get(name);
     }
 
+    /// Whether a command was made with this name, also where `rename-command` has changed or hidden it.
+    boolean hasByAnyName(String name) {
+        CommandSpec found = renamed.getOrDefault(name, byName.get(name));
+        return found != null && found.name().equals(name);
+    }
+
     public Collection<CommandSpec> all() {
         return byName.values();
     }

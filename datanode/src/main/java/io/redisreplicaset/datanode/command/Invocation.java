@@ -100,7 +100,7 @@ public final class Invocation {
     }
 
     public boolean isAtSentinel() {
-        return commands().named("sentinel") != null;
+        return commands().hasByAnyName("sentinel");
     }
 
     public CommandSpec spec() {
