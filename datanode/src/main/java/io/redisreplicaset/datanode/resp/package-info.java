@@ -11,6 +11,7 @@
 /// | [RequestParser], [Request] | finds whole requests; one of them |
 /// | [RequestGlance], [Foresight] | the arguments of a request that has not run yet; who wants to see them |
 /// | [RespWriter], [RespOverflowException] | replies as bytes; a reply that is too large |
+/// | [MapWriter] | a map whose fields are counted while they are written |
 /// | [ReplyParser], [RespValue] | reads replies; one of them as a value |
 /// | [RespLimits], [RespProtocolException] | what a peer may send; a peer that broke the protocol |
 @NullMarked

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.member;
 
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Certificates;
@@ -17,8 +18,6 @@ import java.util.Optional;
 
 /// The status map of `config/docs/node-protocol.md`, from the membership's part and the engine's.
 final class MemberStatus {
-    private static final int FIELDS = 43;
-
     private MemberStatus() {}
 
     static void write(
@@ -28,56 +27,53 @@ final class MemberStatus {
             MemberReplication replication,
             DiskReport disk,
             Optional<SourceReport> source) {
-        reply.map(FIELDS + (source.isPresent() ? SourceReport.FIELDS : 0));
-        text(reply, "setId", status.setId());
-        text(reply, "nodeId", status.nodeId());
-        text(reply, "name", status.name());
-        text(reply, "runId", core.runId());
-        text(reply, "version", Release.ours());
-        text(reply, "role", status.role().word());
-        whole(reply, "promisedEpoch", status.promisedEpoch());
-        text(reply, "promisedTo", status.promisedTo());
-        whole(reply, "epoch", status.epoch());
-        whole(reply, "historyEpoch", status.historyEpoch());
-        whole(reply, "rootEpoch", status.rootEpoch());
-        reply.bulk("voters");
-        reply.array(status.voters().size());
-        status.voters().forEach(reply::bulk);
-        whole(reply, "writeQuorum", status.writeQuorum());
-        whole(reply, "committedEpoch", status.committedEpoch());
-        whole(reply, "committedOffset", status.committedOffset());
-        text(reply, "replid", replication.replicationId());
-        text(reply, "replid2", replication.secondReplicationId());
-        whole(reply, "secondOffset", replication.secondOffset());
-        whole(reply, "offset", status.offset());
-        truth(reply, "intact", status.intact());
-        truth(reply, "empty", !core.holdsData());
-        truth(reply, "loading", core.isLoading());
-        whole(reply, "loadedPercent", loadedPercent(core));
-        text(
-                reply,
-                "upstream",
+        MapWriter fields = new MapWriter(reply);
+        fields.text("setId", status.setId());
+        fields.text("nodeId", status.nodeId());
+        fields.text("name", status.name());
+        fields.text("runId", core.runId());
+        fields.text("version", Release.ours());
+        fields.text("role", status.role().word());
+        fields.whole("promisedEpoch", status.promisedEpoch());
+        fields.text("promisedTo", status.promisedTo());
+        fields.whole("epoch", status.epoch());
+        fields.whole("historyEpoch", status.historyEpoch());
+        fields.whole("rootEpoch", status.rootEpoch());
+        fields.texts("voters", status.voters());
+        fields.whole("writeQuorum", status.writeQuorum());
+        fields.whole("committedEpoch", status.committedEpoch());
+        fields.whole("committedOffset", status.committedOffset());
+        fields.text("replid", replication.replicationId());
+        fields.text("replid2", replication.secondReplicationId());
+        fields.whole("secondOffset", replication.secondOffset());
+        fields.whole("offset", status.offset());
+        fields.truth("intact", status.intact());
+        fields.truth("empty", !core.holdsData());
+        fields.truth("loading", core.isLoading());
+        fields.whole("loadedPercent", loadedPercent(core));
+        fields.text("upstream",
                 status.upstream().map(up -> up.host() + ":" + up.port()).orElse(""));
         LinkReport link = replication.link();
-        text(reply, "linkStatus", link.status());
-        whole(reply, "linkDownMs", link.downMillis());
-        truth(reply, "synced", link.isSynced() && !disk.lacksBase());
-        text(reply, "upstreamError", link.failure());
-        truth(reply, "writesOpen", status.writesOpen());
-        truth(reply, "paused", status.paused());
-        truth(reply, "shuttingDown", status.shuttingDown());
-        whole(reply, "priority", core.settings().whole(Directives.REPLICA_PRIORITY));
-        text(reply, "durability", core.settings().get(Directives.REPLICASET_DURABILITY));
-        truth(reply, "canPromise", disk.canPromise());
-        text(reply, "diskError", disk.error());
-        truth(reply, "awaitsDisk", disk.isAwaited());
-        whole(reply, "diskBytes", disk.space().totalBytes());
-        whole(reply, "diskUsedPercent", disk.space().usedPercent());
-        whole(reply, "savedPercent", disk.savedPercent());
-        certificates(reply, core.certificates());
-        replicas(reply, replication);
-        peers(reply, status.peers());
-        source.ifPresent(report -> report.write(reply));
+        fields.text("linkStatus", link.status());
+        fields.whole("linkDownMs", link.downMillis());
+        fields.truth("synced", link.isSynced() && !disk.lacksBase());
+        fields.text("upstreamError", link.failure());
+        fields.truth("writesOpen", status.writesOpen());
+        fields.truth("paused", status.paused());
+        fields.truth("shuttingDown", status.shuttingDown());
+        fields.whole("priority", core.settings().whole(Directives.REPLICA_PRIORITY));
+        fields.text("durability", core.settings().get(Directives.REPLICASET_DURABILITY));
+        fields.truth("canPromise", disk.canPromise());
+        fields.text("diskError", disk.error());
+        fields.truth("awaitsDisk", disk.isAwaited());
+        fields.whole("diskBytes", disk.space().totalBytes());
+        fields.whole("diskUsedPercent", disk.space().usedPercent());
+        fields.whole("savedPercent", disk.savedPercent());
+        certificates(fields, core.certificates());
+        replicas(fields.field("replicas"), replication);
+        peers(fields.field("peers"), status.peers());
+        source.ifPresent(report -> report.write(fields));
+        fields.end();
     }
 
     private static int loadedPercent(EngineCore core) {
@@ -86,17 +82,14 @@ final class MemberStatus {
         return hasNotBegun ? 0 : percent;
     }
 
-    private static void certificates(RespWriter reply, Certificates certificates) {
-        text(reply, "tlsCertificate", certificates.own());
-        reply.bulk("tlsAuthorities");
-        reply.array(certificates.authorities().size());
-        certificates.authorities().forEach(reply::bulk);
+    private static void certificates(MapWriter fields, Certificates certificates) {
+        fields.text("tlsCertificate", certificates.own());
+        fields.texts("tlsAuthorities", certificates.authorities());
     }
 
     private static void replicas(RespWriter reply, MemberReplication replication) {
         List<MemberReplication.AttachedReplica> attached = new ArrayList<>();
         replication.attachedReplicas().forEach(attached::add);
-        reply.bulk("replicas");
         reply.array(attached.size());
         for (MemberReplication.AttachedReplica replica : attached) {
             reply.array(3);
@@ -107,7 +100,6 @@ final class MemberStatus {
     }
 
     private static void peers(RespWriter reply, List<PeerStatus> peers) {
-        reply.bulk("peers");
         reply.array(peers.size());
         for (PeerStatus peer : peers) {
             reply.array(8);
@@ -138,19 +130,5 @@ final class MemberStatus {
                 .add("intact", status.intact())
                 .add("writes_open", status.writesOpen())
                 .add("peers", status.peers().size());
-    }
-
-    private static void text(RespWriter reply, String key, String value) {
-        reply.bulk(key);
-        reply.bulk(value);
-    }
-
-    private static void whole(RespWriter reply, String key, long value) {
-        reply.bulk(key);
-        reply.integer(value);
-    }
-
-    private static void truth(RespWriter reply, String key, boolean value) {
-        whole(reply, key, value ? 1 : 0);
     }
 }

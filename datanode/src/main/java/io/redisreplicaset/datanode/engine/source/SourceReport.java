@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.engine.source;
 
 import io.redisreplicaset.datanode.engine.InfoReport;
 import io.redisreplicaset.datanode.membership.SourceStage;
-import io.redisreplicaset.datanode.resp.RespWriter;
+import io.redisreplicaset.datanode.resp.MapWriter;
 
 /// What a master tells of its set's source: the fields `source…` and `cutover…` of `config/docs/node-protocol.md`.
 ///
@@ -17,9 +17,6 @@ public record SourceReport(
         String cutover,
         String cutoverKind,
         String cutoverNote) {
-    /// As many as [#write] writes.
-    public static final int FIELDS = 10;
-
     /// A source may say anything, and it is passed on to people.
     private static final int MOST_ERROR_CHARS = 400;
 
@@ -34,17 +31,17 @@ public record SourceReport(
         }
     }
 
-    public void write(RespWriter reply) {
-        text(reply, "sourceStage", stage.word());
-        whole(reply, "sourceSettled", isSettled ? 1 : 0);
-        text(reply, "sourceToken", token);
-        text(reply, "sourceLink", link.state());
-        text(reply, "sourceError", link.error());
-        whole(reply, "sourceLagBytes", link.lagBytes());
-        whole(reply, "sourceLagMs", link.lagMillis());
-        text(reply, "cutover", cutover);
-        text(reply, "cutoverKind", cutoverKind);
-        text(reply, "cutoverNote", cutoverNote);
+    public void write(MapWriter fields) {
+        text(fields, "sourceStage", stage.word());
+        fields.truth("sourceSettled", isSettled);
+        text(fields, "sourceToken", token);
+        text(fields, "sourceLink", link.state());
+        text(fields, "sourceError", link.error());
+        fields.whole("sourceLagBytes", link.lagBytes());
+        fields.whole("sourceLagMs", link.lagMillis());
+        text(fields, "cutover", cutover);
+        text(fields, "cutoverKind", cutoverKind);
+        text(fields, "cutoverNote", cutoverNote);
     }
 
     /// Lines for INFO, section `replicaset`. A set that follows this one reads the first two.
@@ -56,13 +53,7 @@ public record SourceReport(
                 .add("source_lag_ms", link.lagMillis());
     }
 
-    private static void text(RespWriter reply, String key, String value) {
-        reply.bulk(key);
-        reply.bulk(value.substring(0, Math.min(value.length(), MOST_ERROR_CHARS)));
-    }
-
-    private static void whole(RespWriter reply, String key, long value) {
-        reply.bulk(key);
-        reply.integer(value);
+    private static void text(MapWriter fields, String key, String value) {
+        fields.text(key, value.substring(0, Math.min(value.length(), MOST_ERROR_CHARS)));
     }
 }

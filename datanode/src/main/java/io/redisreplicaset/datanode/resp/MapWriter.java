@@ -1,0 +1,45 @@
+package io.redisreplicaset.datanode.resp;
+
+import java.util.List;
+
+/// Writes a map with names as keys, and counts its fields: a count made by hand that is wrong breaks the framing.
+public final class MapWriter {
+    private final RespWriter reply;
+    private final int mark;
+    private int fields;
+
+    public MapWriter(RespWriter reply) {
+        this.reply = reply;
+        this.mark = reply.length();
+    }
+
+    /// Begins a field. Exactly one value must be written to what this returns.
+    public RespWriter field(String name) {
+        fields++;
+        reply.bulk(name);
+        return reply;
+    }
+
+    public void text(String name, String value) {
+        field(name).bulk(value);
+    }
+
+    public void whole(String name, long value) {
+        field(name).integer(value);
+    }
+
+    /// As 1 or 0, in both versions of the protocol.
+    public void truth(String name, boolean value) {
+        whole(name, value ? 1 : 0);
+    }
+
+    public void texts(String name, List<String> values) {
+        field(name).array(values.size());
+        values.forEach(reply::bulk);
+    }
+
+    /// Puts the count before the fields.
+    public void end() {
+        reply.mapBehind(mark, fields);
+    }
+}
