@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.aof;
 
+import io.redisreplicaset.datanode.engine.snapshot.RetryPause;
+import java.time.Duration;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
@@ -32,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 /// So a member's file, if it has one, is never older than its snapshot, whatever its settings have been. What can't be
 /// read ends the process; where only memory is missing the node stays, and tries again.
 public final class AofAtStart implements EnginePart {
-    private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
-    private static final long LONGEST_PAUSE_NANOS = 300 * FIRST_PAUSE_NANOS;
-
     private final AppendOnlyFile file;
     private final EngineCore core;
     private final SnapshotAtStart snapshot;
@@ -46,7 +45,7 @@ public final class AofAtStart implements EnginePart {
     private boolean wasDamaged;
     private boolean isVouchedFor;
     private long beganNanos;
-    private long pauseNanos;
+    private final RetryPause pauses = new RetryPause();
     private @Nullable AofReplay replay;
 
     /// What is done in each turn; null where nothing is.
@@ -148,10 +147,10 @@ public final class AofAtStart implements EnginePart {
             }
             return;
         }
-        pauseNanos = Math.clamp(pauseNanos * 2, FIRST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
-        long dueNanos = core.clock().nanos() + pauseNanos;
+        Duration pause = pauses.next();
+        long dueNanos = core.clock().nanos() + pause.toNanos();
         core.loadProgress().waits(why);
-        core.log().warning(why + ". The file is tried again in " + pauseNanos / FIRST_PAUSE_NANOS + " s");
+        core.log().warning(why + ". The file is tried again in " + pause.toSeconds() + " s");
         step = () -> {
             if (core.clock().nanos() - dueNanos >= 0) {
                 load(AofReplay.survey(file));

@@ -56,7 +56,7 @@ final class PartReplay {
         this.reader = readerFrom(0);
         client.kind(Client.Kind.UPSTREAM);
         if (part.beginsWithSnapshot()) {
-            SnapshotLoad.Mode mode = new SnapshotLoad.Mode(false, false, false, part.bytes());
+            SnapshotLoad.Mode mode = SnapshotLoad.Mode.inPlace(part.bytes());
             snapshot = ports.loads().load(mode, new Preamble(), new SnapshotLoad.Listener() {});
         }
     }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
+import java.time.Duration;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
@@ -24,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// A node that can't read its data must not start empty: it would be taken for one that has none. Where only the
 /// memory is missing it stays, says so, and tries again: a pod can be given more while it runs.
 public final class SnapshotAtStart implements EnginePart {
-    private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
-    private static final long LONGEST_PAUSE_NANOS = 300 * FIRST_PAUSE_NANOS;
-
     /// Hears what is loaded.
     public interface Listener extends SnapshotLoad.Listener {
         /// The data is there, or there was none: [LoadedFacts#NONE].
@@ -39,7 +37,7 @@ public final class SnapshotAtStart implements EnginePart {
     private final ProcessExit exit;
     private @Nullable Run run;
     private @Nullable Attempt next;
-    private long pauseNanos;
+    private final RetryPause pauses = new RetryPause();
 
     /// @param load takes its blocks from `reader`
     private record Run(Attempt attempt, BackgroundSnapshotReader reader, SnapshotLoad load, long startedNanos) {}
@@ -84,7 +82,7 @@ public final class SnapshotAtStart implements EnginePart {
             return;
         }
         BackgroundSnapshotReader reader = found.get();
-        SnapshotLoad.Mode mode = new SnapshotLoad.Mode(false, attempt.dropsExpired, false, reader.size());
+        SnapshotLoad.Mode mode = SnapshotLoad.Mode.inPlace(reader.size()).droppingExpired(attempt.dropsExpired);
         SnapshotLoad load = loads.load(mode, reader, attempt.listener);
         run = new Run(attempt, reader, load, core.clock().nanos());
     }
@@ -136,14 +134,14 @@ public final class SnapshotAtStart implements EnginePart {
         core.loadProgress().waits(failed.load.failure());
         core.keyspace().clear();
         core.functions().libraries().clear();
-        pauseNanos = Math.clamp(pauseNanos * 2, FIRST_PAUSE_NANOS, LONGEST_PAUSE_NANOS);
+        Duration pause = pauses.next();
         next = new Attempt(
                 failed.attempt.dropsExpired,
                 failed.attempt.listener,
-                core.clock().nanos() + pauseNanos);
+                core.clock().nanos() + pause.toNanos());
         core.log()
                 .warning("Can't load " + failed.reader.path() + ": " + failed.load.failure()
-                        + ". It stays as it is, and is tried again in " + pauseNanos / FIRST_PAUSE_NANOS + " s");
+                        + ". It stays as it is, and is tried again in " + pause.toSeconds() + " s");
     }
 
     @Override

@@ -44,6 +44,23 @@ public final class SnapshotLoad {
     /// @param expectedBytes size of the snapshot where it is known, else [#UNKNOWN_SIZE]
     public record Mode(boolean isAside, boolean dropsExpired, boolean replacesKeys, long expectedBytes) {
         public static final long UNKNOWN_SIZE = -1;
+
+        /// Every key as it is, into the keyspace that is served.
+        public static Mode inPlace(long expectedBytes) {
+            return new Mode(false, false, false, expectedBytes);
+        }
+
+        public Mode aside(boolean isSo) {
+            return new Mode(isSo, dropsExpired, replacesKeys, expectedBytes);
+        }
+
+        Mode droppingExpired(boolean isSo) {
+            return new Mode(isAside, isSo, replacesKeys, expectedBytes);
+        }
+
+        Mode replacingKeys(boolean isSo) {
+            return new Mode(isAside, dropsExpired, isSo, expectedBytes);
+        }
     }
 
     public enum State {

@@ -38,7 +38,7 @@ public final class SnapshotReload {
             snapshots.saveNow();
         }
         SnapshotLoad.Mode mode =
-                new SnapshotLoad.Mode(flush, !isReplica.getAsBoolean(), merge, SnapshotLoad.Mode.UNKNOWN_SIZE);
+                SnapshotLoad.Mode.inPlace(SnapshotLoad.Mode.UNKNOWN_SIZE).aside(flush).droppingExpired(!isReplica.getAsBoolean()).replacingKeys(merge);
         SnapshotLoad load = loads.load(mode, open(), new Expired());
         while (load.turn() == SnapshotLoad.State.LOADING) {
             LockSupport.parkNanos(load.wantsTurnWithinNanos(core.clock().nanos()));

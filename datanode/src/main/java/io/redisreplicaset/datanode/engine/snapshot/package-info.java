@@ -28,6 +28,7 @@
 /// | [SnapshotStatus] | how the saves went, and whether the next one is due |
 /// | [SnapshotInfo] | the section `persistence` of INFO |
 /// | [SnapshotAtStart] | loads the file when the node starts |
+/// | [RetryPause] | when files that did not fit are tried again |
 /// | [SnapshotReload] | DEBUG RELOAD |
 @NullMarked
 package io.redisreplicaset.datanode.engine.snapshot;

@@ -199,7 +199,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
                 target.holdClients();
             }
             loading = loads.load(
-                    new SnapshotLoad.Mode(false, false, false, open.size()), open, new SnapshotLoad.Listener() {});
+                    SnapshotLoad.Mode.inPlace(open.size()), open, new SnapshotLoad.Listener() {});
             load = loading;
         }
         target.releaseClientsIfOverdue();

@@ -21,7 +21,7 @@ final class UpstreamMemoryLoad implements UpstreamLoad {
         this.target = target;
         this.isAside = isAside;
         this.load = loads.load(
-                new SnapshotLoad.Mode(isAside, false, false, expectedBytes), blocks, new SnapshotLoad.Listener() {});
+                SnapshotLoad.Mode.inPlace(expectedBytes).aside(isAside), blocks, new SnapshotLoad.Listener() {});
     }
 
     private static CopyTarget prepared(UpstreamTarget target, boolean isAside) {
