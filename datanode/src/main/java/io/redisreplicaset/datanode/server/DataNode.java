@@ -123,30 +123,15 @@ final class DataNode {
         MembershipControl control =
                 membership.map(present -> present.member().control()).orElseGet(NoMembership::new);
         TransferLinks transfers = new TransferLinks(loop);
-        List<EnginePart> parts =
-                new ArrayList<>(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers));
-        List<InfoSource> info = new ArrayList<>(List.of(
-                new ServerLines(loop.kind(), line.file(), systemd),
-                tls,
-                snapshots,
-                aof,
-                replication,
-                transfers,
-                shutdown));
-        membership.ifPresent(present -> {
-            config.belongsToSet();
-            parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
-            info.addAll(List.of(present.member(), present.masterPort()));
-            if (settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0) {
-                parts.add(new SentinelPort(core, present));
-            }
-        });
+        membership.ifPresent(_ -> config.belongsToSet());
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SentinelService(core, loop, exit, line, files.folder()));
-        sentinel.ifPresent(parts::add);
-        parts.addAll(List.of(shutdown, admin, score, new SystemMemory(core.memoryUse(), clock.nanos())));
-        parts.add(new HeapGarbage(Runtime.getRuntime(), clock));
+        List<EnginePart> parts = partsInTurnOrder(
+                List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
+        List<InfoSource> info = new ArrayList<>(List.of(
+                new ServerLines(loop.kind(), line.file(), systemd), tls, snapshots, aof, replication, transfers, shutdown));
+        membership.ifPresent(present -> info.addAll(List.of(present.member(), present.masterPort())));
         engine = new Engine(
                 core,
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),
@@ -161,11 +146,37 @@ final class DataNode {
                         parts,
                         info),
                 new Client(0, new SilentConnection("?:0"), 0));
-        replication.connect(engine);
-        membership.ifPresent(present -> present.connect(replication, engine, snapshots, loop.tasks()));
-        membership.ifPresent(
-                present -> present.member().connect(replication.forSource(new SourceNetwork(loop, settings))));
+        connectToEngine(snapshots);
         listeners = new Listeners(engine, loop, membership.map(Membership::masterPort));
+        listen(config, tls);
+    }
+
+    /// First the parts that change data and history, then those that tell the set of the outcome, and last those that
+    /// only look on: so each sees in the same turn what those before it have done.
+    private List<EnginePart> partsInTurnOrder(List<EnginePart> ofData, OomScore score) {
+        List<EnginePart> parts = new ArrayList<>(ofData);
+        membership.ifPresent(present -> {
+            parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
+            if (settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0) {
+                parts.add(new SentinelPort(core, present));
+            }
+        });
+        sentinel.ifPresent(parts::add);
+        parts.addAll(List.of(shutdown, admin, score, new SystemMemory(core.memoryUse(), core.clock().nanos())));
+        parts.add(new HeapGarbage(Runtime.getRuntime(), core.clock()));
+        return parts;
+    }
+
+    /// These are parts of the engine, and run commands on it: they can learn of it only when it is made.
+    private void connectToEngine(Snapshots snapshots) {
+        replication.connect(engine);
+        membership.ifPresent(present -> {
+            present.connect(replication, engine, snapshots, loop.tasks());
+            present.member().connect(replication.forSource(new SourceNetwork(loop, settings)));
+        });
+    }
+
+    private void listen(ConfigChanges config, TlsService tls) throws IOException, ConfigException {
         listeners.open(settings);
         exit.stopsListeningBy(listeners::close);
         config.onChange(
