@@ -85,6 +85,7 @@ final class ChangeE2E {
     void another_master_by_annotation() throws IOException, InterruptedException {
         new Rounds(CLUSTER, set)
                 .strike(master -> askFor(master.equals("ledger-1") ? "ledger-2" : "ledger-1"))
+                .withoutALostConnection()
                 .report("planned switchover", BAR);
 
         set.awaitReasons("SwitchoverStarted", "SwitchoverCompleted");

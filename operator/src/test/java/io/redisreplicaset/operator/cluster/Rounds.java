@@ -73,6 +73,11 @@ final class Rounds {
         return writer;
     }
 
+    Rounds withoutALostConnection() {
+        assertThat(reconnects).as("connections lost in each round").containsOnly(0);
+        return this;
+    }
+
     /// Prints the row of a benchmark, and fails where the median is above the bar: then with the operator's last words.
     void report(String what, Duration bar) {
         List<Long> millis = gaps.stream().map(Duration::toMillis).sorted().toList();
