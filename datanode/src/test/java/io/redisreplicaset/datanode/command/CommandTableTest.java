@@ -119,4 +119,16 @@ final class CommandTableTest {
         assertThat(family.handler()).isNull();
         assertThat(family.subcommand("set")).isNull();
     }
+
+    @Test
+    void a_command_is_known_by_the_name_that_it_was_made_with_whatever_it_is_called_now() {
+        CommandTable hidden = new CommandTable().add(spec("sentinel"));
+        CommandTable disguised = new CommandTable().add(spec("get"));
+
+        hidden.rename("sentinel", "");
+        disguised.rename("get", "sentinel");
+
+        assertThat(hidden.hasByAnyName("sentinel")).isTrue();
+        assertThat(disguised.hasByAnyName("sentinel")).isFalse();
+    }
 }
