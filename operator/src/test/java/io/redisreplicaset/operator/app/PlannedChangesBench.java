@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.app;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -41,6 +42,11 @@ final class PlannedChangesBench {
 
     /// Until the code of the nodes and of the client is compiled.
     private static final int WARM_UP_WRITES = 2_000;
+
+    private static final long BUDGET_MILLIS = 50;
+
+    /// Also of a switchover, which is a part of a drain.
+    private static final long DRAIN_BUDGET_MILLIS = 500;
 
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();
@@ -120,6 +126,9 @@ final class PlannedChangesBench {
                     spread(gaps),
                     spread(floors),
                     gaps);
+            verdict.assertThat(median(gaps))
+                    .as("median of the longest gaps of '%s', ms", what)
+                    .isLessThanOrEqualTo(what.matches("drain.*|switchover") ? DRAIN_BUDGET_MILLIS : BUDGET_MILLIS);
             verdict.assertThat(counter.lostOrDoubled()).as(what).isZero();
             verdict.assertThat(counter.errors())
                     .as(what)
@@ -145,8 +154,11 @@ final class PlannedChangesBench {
     }
 
     private static String spread(List<Long> millis) {
-        List<Long> sorted = millis.stream().sorted().toList();
-        return "median " + sorted.get(sorted.size() / 2) + ", worst " + sorted.getLast();
+        return "median " + median(millis) + ", worst " + Collections.max(millis);
+    }
+
+    private static long median(List<Long> millis) {
+        return millis.stream().sorted().toList().get(millis.size() / 2);
     }
 
     private JedisPool pool(Pool kind) {
