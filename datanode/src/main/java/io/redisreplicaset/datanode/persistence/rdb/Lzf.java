@@ -1,5 +1,8 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /// The compression of strings in a snapshot.
@@ -20,11 +23,19 @@ final class Lzf {
 
     private static final int HASH_BITS = 13;
     private static final int WINDOW_BYTES = 1 << 13;
-    private static final int MIN_COPY_BYTES = 3;
     private static final int MAX_COPY_BYTES = 264;
     private static final int MAX_LITERAL_BYTES = 32;
 
-    /// Where three bytes were last seen, counted over all strings, so that the table needs no clearing between
+    /// The format has copies of three bytes, too. Between literals they save nothing, and ids and tokens are full of
+    /// them: to write and to read those took most of a full sync.
+    private static final int MIN_COPY_BYTES = Integer.BYTES;
+
+    /// For each so many bytes without a match the search takes steps that are longer by one.
+    private static final int PATIENCE_BYTES = 64;
+
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /// Where four bytes were last seen, counted over all strings, so that the table needs no clearing between
     /// them.
     private final int[] seenAt = new int[1 << HASH_BITS];
 
@@ -57,16 +68,14 @@ final class Lzf {
         int at = offset;
         int literalFrom = offset;
         while (at + MIN_COPY_BYTES <= end) {
-            int slot = hash(source, at);
+            int four = (int) INT.get(source, at);
+            int slot = (four * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
             int candidate = seenAt[slot] - base + offset;
             seenAt[slot] = at - offset + base;
-            boolean isMatch = candidate >= offset
-                    && at - candidate <= WINDOW_BYTES
-                    && source[candidate] == source[at]
-                    && source[candidate + 1] == source[at + 1]
-                    && source[candidate + 2] == source[at + 2];
+            boolean isMatch =
+                    candidate >= offset && at - candidate <= WINDOW_BYTES && (int) INT.get(source, candidate) == four;
             if (!isMatch) {
-                at++;
+                at += 1 + (at - literalFrom) / PATIENCE_BYTES;
                 continue;
             }
             int copied = matchLength(source, candidate, at, end);
@@ -90,11 +99,6 @@ final class Lzf {
         if (target.length < capacity) {
             target = new byte[Math.max(capacity, target.length * 2)];
         }
-    }
-
-    private static int hash(byte[] source, int at) {
-        int three = ((source[at] & 0xff) << 16) | ((source[at + 1] & 0xff) << 8) | (source[at + 2] & 0xff);
-        return (three * 0x9E3779B1) >>> (32 - HASH_BITS);
     }
 
     private static int matchLength(byte[] source, int candidate, int at, int end) {

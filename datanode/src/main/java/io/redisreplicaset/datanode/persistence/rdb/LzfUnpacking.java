@@ -1,5 +1,8 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 /// Unpacks a string that [Lzf] describes in parts, so that nobody has to hold all of a long one: what is packed
 /// refers to the last 8 KiB at most, and those are kept.
 final class LzfUnpacking {
@@ -15,8 +18,9 @@ final class LzfUnpacking {
     private static final int HISTORY_BYTES = 1 << 13;
     private static final int MAX_COPY_BYTES = 264;
     private static final int MAX_LITERAL_BYTES = 32;
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private final byte[] bytes = new byte[HISTORY_BYTES + PART_BYTES + MAX_COPY_BYTES];
+    private final byte[] bytes = new byte[HISTORY_BYTES + PART_BYTES + MAX_COPY_BYTES + Long.BYTES];
     private int start;
     private int end;
 
@@ -81,10 +85,17 @@ final class LzfUnpacking {
         end = kept;
     }
 
-    /// Byte by byte: source and target may overlap.
+    /// Source and target may overlap. What a whole word writes beyond the end is overwritten by the next piece.
     private void copy(int from, int count) {
-        for (int i = 0; i < count; i++) {
-            bytes[end++] = bytes[from + i];
+        if (end - from >= Long.BYTES) {
+            for (int i = 0; i < count; i += Long.BYTES) {
+                LONG.set(bytes, end + i, (long) LONG.get(bytes, from + i));
+            }
+        } else {
+            for (int i = 0; i < count; i++) {
+                bytes[end + i] = bytes[from + i];
+            }
         }
+        end += count;
     }
 }
