@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,8 +24,13 @@ public final class BackgroundSnapshotReader implements SnapshotBlocks {
     private final Runnable hasMore;
     private final BlockingQueue<byte[]> ahead = new ArrayBlockingQueue<>(MAX_BLOCKS_AHEAD);
 
+    /// Blocks wait long enough to grow old on the heap, where new ones for each read would bring full collections.
+    private final BlockingQueue<byte[]> spare = new ArrayBlockingQueue<>(MAX_BLOCKS_AHEAD);
+
     /// Of the owner.
     private boolean isFilling;
+
+    private byte[] lent = new byte[0];
 
     private volatile boolean isAtEnd;
     private volatile @Nullable String failure;
@@ -51,6 +57,10 @@ public final class BackgroundSnapshotReader implements SnapshotBlocks {
     @Override
     public byte @Nullable [] next() {
         byte[] block = ahead.poll();
+        if (block != null) {
+            boolean _ = lent.length == BLOCK_BYTES && spare.offer(lent);
+            lent = block;
+        }
         if (!isFilling && !isAtEnd && ahead.size() <= MAX_BLOCKS_AHEAD / 2) {
             fill();
         }
@@ -91,7 +101,7 @@ public final class BackgroundSnapshotReader implements SnapshotBlocks {
     private void readAhead() {
         try {
             while (!isAtEnd && ahead.remainingCapacity() > 0) {
-                byte[] block = new byte[BLOCK_BYTES];
+                byte[] block = Objects.requireNonNullElseGet(spare.poll(), () -> new byte[BLOCK_BYTES]);
                 int length = channel.read(ByteBuffer.wrap(block));
                 if (length < 0) {
                     isAtEnd = true;

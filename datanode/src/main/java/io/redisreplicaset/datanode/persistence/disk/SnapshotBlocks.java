@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The bytes of a snapshot on their way in, from wherever they come: one who takes them takes block after block.
 public interface SnapshotBlocks {
-    /// The next block, an array of its own; null where none is there yet, or no more comes.
+    /// The next block, which stays as it is until another one is taken; null where none is there yet, or no more comes.
     byte @Nullable [] next();
 
     /// Whether [#next] has one now.

@@ -1,5 +1,9 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import java.util.IdentityHashMap;
+import java.util.Collections;
+import java.util.Set;
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -153,9 +157,7 @@ final class SnapshotDiskTest {
     @Test
     void a_reader_gives_the_file_block_by_block_and_reads_only_so_far_ahead() throws IOException {
         byte[] content = new byte[12_000_000];
-        for (int i = 0; i < content.length; i++) {
-            content[i] = (byte) (i * 31);
-        }
+        new Random(1).nextBytes(content);
         Files.write(file(), content);
         BackgroundSnapshotReader reader = disk.read(folder.toString(), "dump.rdb", () -> heard.add("more"))
                 .orElseThrow();
@@ -163,16 +165,19 @@ final class SnapshotDiskTest {
         assertThat(reader.next()).isNull();
         byte[] read = new byte[content.length];
         int length = 0;
+        Set<byte[]> arrays = Collections.newSetFromMap(new IdentityHashMap<>());
         while (!reader.isOver()) {
+            byte[] block = reader.next();
             runDisk();
             runOwner();
-            byte[] block = reader.next();
             if (block != null) {
+                arrays.add(block);
                 System.arraycopy(block, 0, read, length, block.length);
                 length += block.length;
             }
         }
         assertThat(read).isEqualTo(content);
+        assertThat(arrays.size()).as("arrays for 184 blocks").isLessThan(70);
         assertThat(reader.failure()).isNull();
         assertThat(heard).hasSizeGreaterThan(2);
     }
