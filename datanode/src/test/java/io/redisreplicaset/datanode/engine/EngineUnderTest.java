@@ -14,17 +14,13 @@ import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.resp.Request;
-import io.redisreplicaset.datanode.resp.RequestParser;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// A whole engine with every command, in memory: no socket, no file, and time that a test moves.
 ///
@@ -64,6 +60,16 @@ public final class EngineUnderTest {
 
     private EngineUnderTest(
             Memory memory, RandomGenerator random, boolean isMember, int mostReplyBytes, String... configuration) {
+        this(memory, random, isMember, mostReplyBytes, (_, fakes) -> fakes, configuration);
+    }
+
+    private EngineUnderTest(
+            Memory memory,
+            RandomGenerator random,
+            boolean isMember,
+            int mostReplyBytes,
+            Wiring wiring,
+            String... configuration) {
         core = new EngineCore(
                 settings(configuration),
                 clock,
@@ -80,21 +86,19 @@ public final class EngineUnderTest {
         if (isMember) {
             config.belongsToSet();
         }
-        engine = new Engine(
-                core,
-                commands,
-                new Engine.Parts(
-                        surroundings.replication,
-                        surroundings.snapshots,
-                        config,
-                        surroundings.membership,
-                        surroundings.transfers::add,
-                        surroundings.process,
-                        surroundings.circumstances,
-                        List.of(surroundings.part),
-                        List.of()),
-                new Client(0, new FakeConnection("?:0"), clock.unixMillis()));
         core.propagation().closedWhile(() -> surroundings.isReplica);
+        Engine.Parts fakes = new Engine.Parts(
+                surroundings.replication,
+                surroundings.snapshots,
+                config,
+                surroundings.membership,
+                surroundings.transfers::add,
+                surroundings.process,
+                surroundings.circumstances,
+                List.of(surroundings.part),
+                List.of());
+        Client nobody = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
+        engine = new Engine(core, commands, wiring.parts(core, fakes), nobody);
         core.stream().keep();
         cursor = core.stream().cursorAt(1);
     }
@@ -111,10 +115,25 @@ public final class EngineUnderTest {
 
     /// For the benchmarks in `config/bench/jmh`: an engine on the caller's memory, which keeps no history.
     public static EngineUnderTest withoutHistory(Memory memory) {
-        EngineUnderTest node = new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE);
-        node.cursor.close();
-        node.core.stream().forget();
-        return node;
+        return new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE).forgetHistory();
+    }
+
+    /// Puts real parts in the place of some fakes.
+    public interface Wiring {
+        Engine.Parts parts(EngineCore core, Engine.Parts fakes);
+    }
+
+    /// One with real parts, which decide for themselves whether a history is kept: [#history] has none.
+    public static EngineUnderTest wired(long seed, Wiring wiring, String... configuration) {
+        Memory memory = CheckedMemory.reserve();
+        return new EngineUnderTest(memory, new Random(seed), false, Integer.MAX_VALUE, wiring, configuration)
+                .forgetHistory();
+    }
+
+    private EngineUnderTest forgetHistory() {
+        cursor.close();
+        core.stream().forget();
+        return this;
     }
 
     private static Settings settings(String... lines) {
@@ -192,11 +211,7 @@ public final class EngineUnderTest {
 
     /// What was appended to the history since the last look: a line for each command.
     public List<String> history() {
-        return historyOfWords().stream()
-                .map(words -> Stream.of(words)
-                        .map(word -> new String(word, StandardCharsets.ISO_8859_1))
-                        .collect(Collectors.joining(" ")))
-                .toList();
+        return RequestText.lines(historyOfWords());
     }
 
     /// The same, each command as the words that it has.
@@ -208,25 +223,7 @@ public final class EngineUnderTest {
             block.release();
             bytes.writeBytes(part);
         }
-        return commands(bytes.toByteArray());
-    }
-
-    private static List<byte[][]> commands(byte[] stream) {
-        RequestParser parser = new RequestParser();
-        List<byte[][]> commands = new ArrayList<>();
-        int at = 0;
-        while (at < stream.length && parser.parse(stream, at, stream.length)) {
-            at += parser.consumed();
-            byte[][] words = new byte[parser.request().count()][];
-            for (int i = 0; i < words.length; i++) {
-                words[i] = parser.request().bytes(i);
-            }
-            commands.add(words);
-        }
-        if (at != stream.length) {
-            throw new IllegalStateException("the history ends in half a command");
-        }
-        return commands;
+        return RequestText.words(bytes.toByteArray());
     }
 
     /// A node that has followed this one's history since the last look. Nothing that is drawn at random is the same

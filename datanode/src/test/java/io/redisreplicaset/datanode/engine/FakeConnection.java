@@ -83,7 +83,7 @@ public final class FakeConnection implements Connection {
         }
     }
 
-    boolean isRead() {
+    public boolean isRead() {
         return stopped.isEmpty();
     }
 

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.SetUser;
@@ -9,15 +8,10 @@ import io.redisreplicaset.datanode.command.MembershipControl;
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.login.Seals;
 import io.redisreplicaset.datanode.login.SetPassword;
-import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.Random;
-import javax.crypto.Cipher;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 final class ProfileCommandTest {
@@ -41,7 +35,7 @@ final class ProfileCommandTest {
     }
 
     @Test
-    void a_profile_may_be_longer_than_other_text() throws ConfigException, GeneralSecurityException {
+    void a_profile_may_be_longer_than_other_text() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
         ProfileFiles files = new ProfileFiles(node.core.settings());
         node.surroundings.replicaset = new ProfileCommand(new Member(), node.core, files)::run;
@@ -52,20 +46,8 @@ final class ProfileCommandTest {
             profile.append("user u" + i + " +get ~" + "k".repeat(2000) + "\n");
         }
 
-        assertThat(coordinator.send("REPLICASET", "PROFILE", "KEEP", sealed(profile + "end\n")))
+        assertThat(coordinator.send("REPLICASET", "PROFILE", "KEEP", Seals.of(PASSWORD, profile + "end\n")))
                 .isEqualTo(":7");
         assertThat(node.client().send("ACL USERS")).contains("u31");
-    }
-
-    private static String sealed(String text) throws GeneralSecurityException {
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(PASSWORD.getBytes(UTF_8), "HmacSHA256"));
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(mac.doFinal("replicaset-seal-1".getBytes(UTF_8)), "AES"));
-        byte[] nonce = cipher.getIV();
-        byte[] hidden = cipher.doFinal(text.getBytes(UTF_8));
-        byte[] all = new byte[nonce.length + hidden.length];
-        ByteBuffer.wrap(all).put(nonce).put(hidden);
-        return Base64.getEncoder().encodeToString(all);
     }
 }

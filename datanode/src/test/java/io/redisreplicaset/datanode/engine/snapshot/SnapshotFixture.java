@@ -100,7 +100,7 @@ public final class SnapshotFixture {
     }
 
     /// A snapshot of this instant.
-    byte[] snapshot(SnapshotFacts facts) {
+    public byte[] snapshot(SnapshotFacts facts) {
         Collected target = new Collected();
         walk(facts, core.keyspace().reader(), target).goOn(() -> false);
         return target.bytes();

@@ -1,0 +1,219 @@
+package io.redisreplicaset.datanode.engine.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.upstream.FakeUpstream;
+import io.redisreplicaset.datanode.server.WiredNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// FAILOVER between nodes of no set: first the master's side, then the target's.
+final class FailoverTest {
+    private static final String OTHER_ID = "a".repeat(40);
+
+    private final WiredNode node;
+    private final FakeReplica replica;
+    private final ClientUnderTest writer;
+
+    /// A master with one write that its replica has not acked.
+    FailoverTest(@TempDir Path folder) {
+        node = WiredNode.alone(folder);
+        replica = FakeReplica.online(node, 7002);
+        writer = node.client();
+        writer.send("SET k v");
+        replica.stream();
+    }
+
+    private void holdWrite() {
+        assertThat(writer.send("SET k held")).isEmpty();
+    }
+
+    /// A write is held meanwhile.
+    ///
+    /// @return the connection to the target, which was asked to take over
+    private FakeUpstream handOver() {
+        node.ask("FAILOVER");
+        holdWrite();
+        replica.acksAll();
+        FakeUpstream target = node.upstreams.last();
+        assertThat(target.shakesHands()).isEqualTo(takeOver());
+        return target;
+    }
+
+    private String takeOver() {
+        return "PSYNC " + node.replicationId() + " " + (node.offset() + 1) + " FAILOVER";
+    }
+
+    private void assertIsMasterAgain() {
+        assertThat(writer.received()).isEqualTo("+OK");
+        assertThat(node.info("role")).isEqualTo("master");
+        assertThat(node.info("master_failover_state")).isEqualTo("no-failover");
+    }
+
+    @Test
+    void the_history_stands_still_and_reads_go_on_while_no_replica_has_everything() {
+        assertThat(node.ask("FAILOVER")).isEqualTo("+OK");
+        assertThat(replica.stream()).containsExactly("REPLCONF GETACK *");
+        holdWrite();
+
+        replica.says("REPLCONF ACK " + (node.offset() - 1));
+        node.ask("WAIT 2 1");
+        node.pass(15_000);
+
+        assertThat(replica.stream()).isEmpty();
+        assertThat(writer.received()).isEmpty();
+        assertThat(node.ask("GET k")).isEqualTo("\"v\"");
+        assertThat(node.info("master_failover_state")).isEqualTo("waiting-for-sync");
+        assertThat(node.upstreams.attempts()).isEmpty();
+    }
+
+    @Test
+    void a_write_that_was_held_is_refused_once_the_target_has_taken_over() {
+        FakeUpstream target = handOver();
+        assertThat(target.remoteAddress()).isEqualTo("10.0.0.1:7002");
+        assertThat(node.info("master_failover_state")).isEqualTo("failover-in-progress");
+
+        target.says("+CONTINUE " + OTHER_ID);
+        target.streams("APPEND k +");
+
+        assertThat(writer.received()).startsWith("-READONLY ");
+        assertThat(node.ask("GET k")).isEqualTo("\"v+\"");
+        assertThat(node.info("master_failover_state")).isEqualTo("no-failover");
+    }
+
+    @Test
+    void a_target_that_was_named_is_waited_for_although_another_replica_is_ready() {
+        FakeReplica named = FakeReplica.online(node, 7003);
+        node.ask("SET k w");
+        node.ask("FAILOVER TO 10.0.0.1 7003");
+
+        replica.acksAll();
+        assertThat(node.upstreams.attempts()).isEmpty();
+        named.acksAll();
+
+        assertThat(node.upstreams.last().remoteAddress()).isEqualTo("10.0.0.1:7003");
+    }
+
+    @Test
+    void at_the_timeout_the_held_writes_run_here() {
+        node.ask("FAILOVER TIMEOUT 250");
+        holdWrite();
+
+        node.pass(249);
+        assertThat(writer.received()).isEmpty();
+        assertThat(node.engine.engine.maySleepNanos()).isLessThanOrEqualTo(1_000_000);
+        node.pass(1);
+
+        assertIsMasterAgain();
+    }
+
+    @Test
+    void with_force_the_target_takes_over_at_the_timeout_and_what_it_lacked_is_lost() {
+        node.ask("FAILOVER TO 10.0.0.1 7002 TIMEOUT 250 FORCE");
+
+        node.pass(250);
+        FakeUpstream target = node.upstreams.last();
+        assertThat(target.shakesHands()).isEqualTo(takeOver());
+        target.givesCopy(OTHER_ID, 0, "other");
+
+        assertThat(node.ask("MGET k other")).isEqualTo("[nil, \"copied\"]");
+        assertThat(node.info("master_failover_state")).isEqualTo("no-failover");
+    }
+
+    @Test
+    void a_target_that_refuses_leaves_this_node_the_master() {
+        FakeUpstream target = handOver();
+
+        target.says("-ERR PSYNC FAILOVER replid must match my replid.");
+
+        assertIsMasterAgain();
+    }
+
+    /// The target may have taken over: to give up would make two masters.
+    @Test
+    void a_lost_answer_is_asked_for_again_and_writes_stay_held_until_somebody_aborts() {
+        FakeUpstream target = handOver();
+
+        target.closes();
+        node.pass(100);
+        assertThat(node.upstreams.last().shakesHands()).isEqualTo(takeOver());
+        assertThat(writer.received()).isEmpty();
+        node.ask("FAILOVER ABORT");
+
+        assertIsMasterAgain();
+        assertThat(node.upstreams.last().isOver()).isTrue();
+    }
+
+    @Test
+    void a_later_replicaof_does_not_ask_its_upstream_to_take_over() {
+        handOver();
+        node.ask("FAILOVER ABORT");
+
+        node.ask("REPLICAOF 10.0.0.2 6379");
+
+        assertThat(node.upstreams.last().shakesHands()).startsWith("PSYNC ").doesNotContain("FAILOVER");
+    }
+
+    @Test
+    void meanwhile_nobody_else_changes_sides_or_attaches() {
+        node.ask("FAILOVER");
+
+        assertThat(node.ask("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.");
+        assertThat(node.ask("REPLICAOF 10.0.0.2 6379")).isEqualTo("-ERR REPLICAOF not allowed while failing over.");
+        assertThat(node.ask("PSYNC ? -1")).isEqualTo("-NOMASTERLINK Can't SYNC while failing over");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ABORT, -ERR No failover in progress.",
+        "TIMEOUT 0, -ERR FAILOVER timeout must be greater than 0",
+        "TIMEOUT 5 TIMEOUT 6, -ERR syntax error",
+        "TO 10.0.0.1 7002 FORCE, -ERR FAILOVER with force option requires both a timeout and target HOST and IP.",
+        "TO 10.0.0.1 7009, -ERR FAILOVER target HOST and PORT is not a replica."
+    })
+    void an_order_that_is_refused_holds_no_write(String words, String answer) {
+        assertThat(node.ask("FAILOVER " + words)).isEqualTo(answer);
+        assertThat(node.ask("SET k w")).isEqualTo("+OK");
+    }
+
+    // ------------------------------------------------------------------ the target's side
+
+    /// Makes the node a replica that holds [#OTHER_ID] up to offset 100.
+    private void follow() {
+        node.ask("REPLICAOF 10.0.0.2 6379");
+        node.upstreams.last().shakesHands();
+        node.upstreams.last().givesCopy(OTHER_ID, 100, "k");
+    }
+
+    private String askToTakeOver(String id, long from) {
+        return new FakeReplica(node, 6379).asks("PSYNC " + id + " " + from + " FAILOVER");
+    }
+
+    @Test
+    void a_replica_takes_over_only_the_history_that_it_holds() {
+        follow();
+
+        assertThat(askToTakeOver("b".repeat(40), 101)).startsWith("-ERR PSYNC FAILOVER replid must match");
+        assertThat(node.info("role")).isEqualTo("slave");
+        assertThat(askToTakeOver(OTHER_ID, 101)).isEqualTo("+CONTINUE " + node.replicationId() + "\r\n");
+
+        assertThat(node.upstreams.last().isOver()).isTrue();
+        assertThat(node.ask("SET k w")).isEqualTo("+OK");
+    }
+
+    /// After FORCE the old master is ahead of the target.
+    @ParameterizedTest
+    @CsvSource({"101, +CONTINUE", "150, +FULLRESYNC"})
+    void a_target_that_has_taken_over_grants_the_same_request_again_and_no_other(long from, String answer) {
+        follow();
+        askToTakeOver(OTHER_ID, from);
+        String id = node.replicationId();
+
+        assertThat(askToTakeOver(OTHER_ID, from)).startsWith(answer + " " + id);
+        assertThat(askToTakeOver(OTHER_ID, from + 1)).startsWith("-ERR PSYNC FAILOVER can't be sent to a master.");
+    }
+}

@@ -1,0 +1,131 @@
+package io.redisreplicaset.datanode.engine.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.upstream.FakeUpstream;
+import io.redisreplicaset.datanode.server.WiredNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Replication between members of a set, whose bytes the test carries from one to the other.
+final class MembersReplicationTest {
+    /// Where each [FakeConnection] says that it was accepted: a login is bound to that address.
+    private static final String ADDRESS = "10.0.0.9 6379";
+
+    private static final int EXCHANGES_TO_REST = 12;
+
+    private final WiredNode master;
+    private final WiredNode second;
+    private final WiredNode third;
+    private final List<Link> links = new ArrayList<>();
+
+    private record Link(FakeUpstream ofReplica, WiredNode upstream, ClientUnderTest atUpstream) {
+        void carry() {
+            for (String request : ofReplica.heard()) {
+                String reply = atUpstream.send(request);
+                if (!reply.isEmpty()) {
+                    ofReplica.says(reply);
+                }
+            }
+            upstream.settle();
+            String bytes = atUpstream.receivedBytes();
+            if (!bytes.isEmpty()) {
+                ofReplica.sends(bytes);
+            }
+        }
+    }
+
+    MembersReplicationTest(@TempDir Path folder) {
+        master = WiredNode.member(folder, "cache-0");
+        second = WiredNode.member(folder, "cache-1");
+        third = WiredNode.member(folder, "cache-2");
+    }
+
+    private Link follow(WiredNode replica, WiredNode upstream) {
+        replica.order("FOLLOW set-1 1 " + ADDRESS);
+        Link link = new Link(replica.upstreams.last(), upstream, upstream.client());
+        links.add(link);
+        link.ofReplica().opens();
+        carryAll();
+        assertThat(replica.info("master_link_status")).isEqualTo("up");
+        return link;
+    }
+
+    private void carryAll() {
+        for (int i = 0; i < EXCHANGES_TO_REST; i++) {
+            links.forEach(Link::carry);
+        }
+    }
+
+    @Test
+    void a_write_is_answered_when_the_ack_of_the_last_voter_has_come_up_the_chain() {
+        master.promote(1, second.status("nodeId"), third.status("nodeId"));
+        Link upper = follow(second, master);
+        follow(third, second);
+        ClientUnderTest writer = master.client();
+
+        writer.send("SET k v");
+        upper.carry();
+        upper.carry();
+        assertThat(second.offset()).isEqualTo(master.offset());
+        assertThat(writer.received()).isEmpty();
+        carryAll();
+
+        assertThat(writer.received()).isEqualTo("+OK");
+        assertThat(third.engine.digest()).isEqualTo(master.engine.digest());
+    }
+
+    @Test
+    void who_has_not_logged_in_as_a_node_can_neither_pose_as_a_voter_nor_ack_for_one() {
+        String voter = second.status("nodeId");
+        master.promote(1, voter);
+        FakeReplica stranger = FakeReplica.online(master, 7002);
+        ClientUnderTest writer = master.client();
+        writer.send("SET k v");
+
+        stranger.says("REPLCONF replicaset-ack " + voter + " 1 " + master.offset());
+
+        assertThat(writer.received()).isEmpty();
+        assertThat(master.ask("REPLCONF replicaset set-1 1 " + voter + " 0 0 empty cache-1"))
+                .startsWith("-NOPERM ");
+    }
+
+    @Test
+    void a_voter_that_acks_more_than_there_is_is_let_go() {
+        String voter = second.status("nodeId");
+        master.promote(1, voter);
+        ClientUnderTest replica = follow(second, master).atUpstream();
+
+        replica.send("REPLCONF replicaset-ack " + voter + " 1 " + (master.offset() + 1));
+
+        assertThat(replica.isGone()).isTrue();
+    }
+
+    @Test
+    void a_replica_that_has_promised_a_later_epoch_hears_its_master_no_more() {
+        master.promote(1, second.status("nodeId"));
+        Link link = follow(second, master);
+
+        second.order("FENCE set-1 2 me");
+        second.pass(3000);
+
+        assertThat(link.ofReplica().isOver()).isTrue();
+        assertThat(second.upstreams.attempts()).hasSize(1);
+        assertThat(second.info("role")).isEqualTo("slave");
+    }
+
+    @Test
+    void nobody_but_the_coordinator_moves_the_mastership() {
+        master.promote(1);
+        follow(second, master);
+
+        assertThat(master.ask("FAILOVER")).startsWith("-ERR This node belongs to a set");
+        assertThat(second.ask("PSYNC " + second.replicationId() + " " + (second.offset() + 1) + " FAILOVER"))
+                .startsWith("-ERR This node belongs to a set");
+        assertThat(second.info("master_link_status")).isEqualTo("up");
+    }
+}

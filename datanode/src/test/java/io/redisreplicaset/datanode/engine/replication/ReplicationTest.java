@@ -1,0 +1,326 @@
+package io.redisreplicaset.datanode.engine.replication;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.RequestText;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
+import io.redisreplicaset.datanode.engine.upstream.FakeUpstream;
+import io.redisreplicaset.datanode.server.WiredNode;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A node of no set, as its replicas see it, and as it changes sides.
+final class ReplicationTest {
+    private static final String UPSTREAM_ID = "a".repeat(40);
+
+    private final WiredNode node;
+
+    ReplicationTest(@TempDir Path folder) {
+        node = WiredNode.alone(folder, "repl-timeout 30", "repl-backlog-size 16kb", "repl-backlog-ttl 20");
+    }
+
+    /// Makes the node a replica that holds [#UPSTREAM_ID] up to offset 100.
+    private FakeUpstream follow() {
+        node.ask("REPLICAOF 10.0.0.2 6379");
+        FakeUpstream upstream = node.upstreams.last();
+        upstream.shakesHands();
+        upstream.givesCopy(UPSTREAM_ID, 100, "k");
+        upstream.heard();
+        return upstream;
+    }
+
+    private String psync(String id, long from) {
+        return new FakeReplica(node, 7009).asks("PSYNC " + id + " " + from);
+    }
+
+    // ------------------------------------------------------------------ PSYNC and SYNC
+
+    @Test
+    void a_new_replica_gets_a_copy_and_the_writes_behind_it_once_it_has_acked() {
+        node.ask("SET before 1");
+        String digest = node.engine.digest();
+        FakeReplica replica = new FakeReplica(node, 7002);
+
+        String[] sync = replica.asks("PSYNC ? -1").split("\r\n", 3);
+        node.ask("SET behind 2");
+
+        assertThat(sync[0]).isEqualTo("+FULLRESYNC " + node.replicationId() + " 0");
+        assertThat(sync[1]).isEqualTo("$EOF:" + sync[2].substring(sync[2].length() - 40));
+        SnapshotFixture copy = new SnapshotFixture();
+        copy.load(sync[2].substring(0, sync[2].length() - 40).getBytes(ISO_8859_1), false);
+        assertThat(copy.digest()).isEqualTo(digest);
+        assertThat(replica.stream()).isEmpty();
+        replica.says("REPLCONF ACK 0");
+        assertThat(replica.stream()).containsExactly("SELECT 0", "SET behind 2");
+    }
+
+    @Test
+    void sync_gets_a_copy_of_a_known_length_and_the_stream_without_any_ack() {
+        ClientUnderTest tool = node.client();
+
+        tool.send("SYNC");
+        node.settle();
+        String[] sync = tool.receivedBytes().split("\r\n", 2);
+        node.ask("SET behind 2");
+
+        assertThat(sync[0]).isEqualTo("$" + sync[1].length());
+        assertThat(tool.receivedBytes()).isEqualTo(RequestText.wire("SELECT 0", "SET behind 2"));
+    }
+
+    @Test
+    void a_replica_that_comes_back_gets_just_the_bytes_that_it_lacks() {
+        FakeReplica first = FakeReplica.online(node, 7002);
+        node.ask("SET seen 1");
+        long held = node.offset();
+        first.client.disconnect();
+        node.ask("SET missed 2");
+
+        assertThat(psync(node.replicationId(), held + 1))
+                .isEqualTo("+CONTINUE " + node.replicationId() + "\r\n" + RequestText.wire("SET missed 2"));
+        assertThat(node.info("sync_partial_ok")).isEqualTo("1");
+    }
+
+    @Test
+    void who_is_ahead_or_behind_the_backlog_or_of_another_history_gets_a_copy() {
+        FakeReplica.online(node, 7002).client.disconnect();
+        for (int i = 0; i < 20; i++) {
+            node.ask("SET k " + "v".repeat(10_000));
+        }
+        node.pass(100);
+
+        assertThat(psync(node.replicationId(), 1)).startsWith("+FULLRESYNC ");
+        assertThat(psync(node.replicationId(), node.offset() + 2)).startsWith("+FULLRESYNC ");
+        assertThat(psync(UPSTREAM_ID, node.offset() + 1)).startsWith("+FULLRESYNC ");
+        assertThat(psync("malformed", node.offset() + 1)).startsWith("+FULLRESYNC ");
+        assertThat(node.info("sync_partial_err")).isEqualTo("4");
+    }
+
+    @Test
+    void a_connection_that_is_still_owed_a_reply_does_not_become_a_replica() {
+        assertThat(node.client().sendTogether("PING", "PSYNC ? -1"))
+                .isEqualTo("+PONG\n-ERR SYNC and PSYNC are invalid with pending output");
+        assertThat(node.info("connected_slaves")).isEqualTo("0");
+    }
+
+    @Test
+    void fields_that_expire_go_only_to_a_replica_that_has_said_that_it_knows_them() {
+        node.ask("HSET h f v");
+        node.ask("HEXPIRE h 100 FIELDS 1 f");
+        FakeReplica replica = new FakeReplica(node, 7002);
+
+        assertThat(replica.asks("PSYNC ? -1")).startsWith("-NOMASTERLINK Fields of hashes expire here");
+        replica.client.send("REPLCONF capa hash-field-expiry");
+
+        assertThat(replica.asks("PSYNC ? -1")).startsWith("+FULLRESYNC ");
+    }
+
+    // ------------------------------------------------------------------ REPLCONF
+
+    @ParameterizedTest
+    @CsvSource({
+        "capa of-a-later-release, +OK",
+        "listening-port, -ERR syntax error",
+        "listening-port 65536, -ERR value is not an integer or out of range",
+        "rdb-filter-only keys, -ERR Unsupported rdb-filter-only option: keys",
+        "colour blue, -ERR Unrecognized REPLCONF option: colour"
+    })
+    void replconf_passes_over_an_unknown_capability_and_over_nothing_else(String words, String answer) {
+        assertThat(node.ask("REPLCONF " + words)).isEqualTo(answer);
+    }
+
+    @Test
+    void role_and_info_tell_where_a_replica_says_it_listens_and_what_it_has_acked() {
+        FakeReplica replica = new FakeReplica(node, 7002);
+        replica.client.send("REPLCONF ip-address cache.example");
+        replica.asks("PSYNC ? -1");
+        node.ask("SET k v");
+
+        replica.says("REPLCONF ACK 23");
+        node.pass(2000);
+
+        assertThat(node.ask("ROLE")).isEqualTo("[\"master\", :50, [[\"cache.example\", \"7002\", \"23\"]]]");
+        assertThat(node.info("slave0")).isEqualTo("ip=cache.example,port=7002,state=online,offset=23,lag=2");
+    }
+
+    @Test
+    void all_who_wait_in_one_turn_share_one_question_and_are_answered_by_the_ack() {
+        FakeReplica replica = FakeReplica.online(node, 7002);
+        ClientUnderTest first = node.client();
+        ClientUnderTest second = node.client();
+
+        first.sendTogether("SET a 1", "WAIT 1 0");
+        second.sendTogether("SET b 2", "WAIT 1 0");
+
+        assertThat(replica.stream()).containsExactly("SELECT 0", "SET a 1", "SET b 2", "REPLCONF GETACK *");
+        assertThat(first.received()).isEmpty();
+        replica.acksAll();
+        assertThat(List.of(first.received(), second.received())).containsOnly(":1");
+    }
+
+    // ------------------------------------------------------------------ time
+
+    @Test
+    void a_replica_that_stops_acking_first_counts_no_more_for_writes_and_then_is_let_go() {
+        FakeReplica replica = FakeReplica.online(node, 7002);
+        node.ask("CONFIG SET min-replicas-to-write 1 min-replicas-max-lag 5");
+
+        node.pass(5000);
+        assertThat(node.ask("SET k v")).isEqualTo("+OK");
+        node.pass(1000);
+        assertThat(node.ask("SET k v")).startsWith("-NOREPLICAS");
+        node.pass(24_000);
+        assertThat(replica.client.isGone()).isFalse();
+        node.pass(100);
+
+        assertThat(replica.client.isGone()).isTrue();
+    }
+
+    @Test
+    void a_master_pings_in_the_stream_while_somebody_listens() {
+        FakeReplica replica = FakeReplica.online(node, 7002);
+
+        node.pass(20_000);
+        assertThat(replica.stream()).containsExactly("PING", "PING");
+        long offset = node.offset();
+        replica.client.disconnect();
+        node.pass(15_000);
+
+        assertThat(node.offset()).isEqualTo(offset);
+    }
+
+    @Test
+    void a_backlog_that_nobody_has_read_for_its_time_goes_and_nobody_resumes_over_the_gap() {
+        FakeReplica replica = FakeReplica.online(node, 7002);
+        node.pass(25_000);
+        String id = node.replicationId();
+        long held = node.offset();
+        replica.client.disconnect();
+
+        node.pass(20_000);
+        assertThat(node.info("repl_backlog_active")).isEqualTo("1");
+        node.pass(100);
+        assertThat(node.info("repl_backlog_active")).isEqualTo("0");
+        assertThat(node.replicationId()).isNotEqualTo(id);
+        node.ask("SET unrecorded 1");
+        FakeReplica.online(node, 7003);
+
+        assertThat(psync(id, held + 1)).startsWith("+FULLRESYNC ");
+    }
+
+    // ------------------------------------------------------------------ sides
+
+    @Test
+    void a_master_that_becomes_a_replica_ends_waits_refuses_writes_and_offers_its_history() {
+        FakeReplica.online(node, 7002);
+        ClientUnderTest waiting = node.client();
+        waiting.send("BLPOP list 0");
+        node.ask("SET k v");
+
+        node.ask("REPLICAOF 10.0.0.2 6379");
+
+        assertThat(waiting.received()).startsWith("-UNBLOCKED ");
+        assertThat(node.ask("SET k w")).startsWith("-READONLY ");
+        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + node.replicationId() + " 51");
+    }
+
+    @Test
+    void the_same_order_again_leaves_the_link_alone() {
+        FakeUpstream upstream = follow();
+
+        assertThat(node.ask("REPLICAOF 10.0.0.2 6379")).isEqualTo("+OK Already connected to specified master");
+
+        assertThat(upstream.isOver()).isFalse();
+        assertThat(node.ask("ROLE")).isEqualTo("[\"slave\", \"10.0.0.2\", :6379, \"connected\", :100]");
+    }
+
+    @Test
+    void a_replica_without_a_link_serves_no_sync_and_hides_its_data_if_it_is_told_to() {
+        follow().closes();
+        node.pass(3000);
+
+        assertThat(psync(UPSTREAM_ID, 101)).startsWith("-NOMASTERLINK ");
+        assertThat(node.info("master_link_down_since_seconds")).isEqualTo("3");
+        assertThat(node.ask("GET k")).isEqualTo("\"copied\"");
+        node.ask("CONFIG SET replica-serve-stale-data no");
+        assertThat(node.ask("GET k")).startsWith("-MASTERDOWN ");
+    }
+
+    @Test
+    void a_replica_passes_the_bytes_of_its_upstream_on_and_adds_none() {
+        node.ask("CONFIG SET replica-read-only no");
+        FakeUpstream upstream = follow();
+        FakeReplica replica = FakeReplica.online(node, 7002);
+
+        upstream.streams("select 2", "set k v", "REPLCONF GETACK *");
+        assertThat(node.ask("SET local 1")).isEqualTo("+OK");
+        node.pass(15_000);
+
+        assertThat(replica.stream()).containsExactly("select 2", "set k v", "REPLCONF GETACK *");
+    }
+
+    @Test
+    void after_a_promotion_the_old_history_goes_on_under_a_new_id_for_all_who_are_not_ahead() {
+        FakeUpstream upstream = follow();
+        FakeReplica replica = FakeReplica.online(node, 7002);
+
+        node.ask("REPLICAOF NO ONE");
+        node.ask("SET k v");
+
+        assertThat(upstream.isOver()).isTrue();
+        assertThat(replica.client.isGone()).isTrue();
+        assertThat(node.replicationId()).isNotEqualTo(UPSTREAM_ID);
+        assertThat(psync(UPSTREAM_ID, 101))
+                .isEqualTo("+CONTINUE " + node.replicationId() + "\r\n" + RequestText.wire("SELECT 0", "SET k v"));
+        assertThat(psync(UPSTREAM_ID, 102)).startsWith("+FULLRESYNC ");
+    }
+
+    // ------------------------------------------------------------------ cycles
+
+    @Test
+    void a_master_that_is_offered_its_own_history_does_not_follow() {
+        FakeReplica.online(node, 7002);
+        node.ask("REPLICAOF 10.0.0.1 7002");
+        FakeUpstream upstream = node.upstreams.last();
+        upstream.shakesHands();
+
+        upstream.says("+CONTINUE " + node.replicationId());
+
+        assertThat(upstream.isOver()).isTrue();
+    }
+
+    @Test
+    void a_node_whose_own_probe_comes_back_leaves_its_upstream() {
+        FakeUpstream first = follow();
+        FakeReplica replica = FakeReplica.online(node, 7002);
+        first.closes();
+        FakeUpstream second = node.upstreams.last();
+        second.shakesHands();
+        String probe = "REPLCONF ACK 100 PROBE " + node.engine.core.runId();
+
+        second.says("+CONTINUE");
+        assertThat(second.heard()).containsExactly(probe + ":1");
+        replica.says(probe + ":3");
+
+        assertThat(second.isOver()).isTrue();
+    }
+
+    @Test
+    void the_probe_of_another_node_is_passed_on_until_it_has_gone_too_far() {
+        FakeUpstream upstream = follow();
+        FakeReplica replica = FakeReplica.online(node, 7002);
+        String probe = "REPLCONF ACK 100 PROBE " + "c".repeat(40);
+
+        replica.says(probe + ":63");
+        replica.says(probe + ":64");
+        replica.says(probe + ":malformed");
+
+        assertThat(upstream.heard()).containsExactly(probe + ":64");
+        assertThat(upstream.isOver()).isFalse();
+    }
+}

@@ -1,0 +1,257 @@
+package io.redisreplicaset.datanode.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.redisreplicaset.datanode.command.Connection;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.engine.ClientUnderTest;
+import io.redisreplicaset.datanode.engine.DataGate;
+import io.redisreplicaset.datanode.engine.Engine;
+import io.redisreplicaset.datanode.engine.EngineCore;
+import io.redisreplicaset.datanode.engine.EnginePart;
+import io.redisreplicaset.datanode.engine.EngineUnderTest;
+import io.redisreplicaset.datanode.engine.SetMembership;
+import io.redisreplicaset.datanode.engine.member.SetMember;
+import io.redisreplicaset.datanode.engine.replicas.ReplicaOutput;
+import io.redisreplicaset.datanode.engine.replication.Replication;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotLoads;
+import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
+import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
+import io.redisreplicaset.datanode.engine.upstream.FakeUpstreams;
+import io.redisreplicaset.datanode.login.SetPassword;
+import io.redisreplicaset.datanode.membership.LoadedHistory;
+import io.redisreplicaset.datanode.membership.MembershipConfig;
+import io.redisreplicaset.datanode.persistence.disk.DiskInTurns;
+import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
+import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// An [EngineUnderTest] with real replication, snapshots and membership, wired as in [DataNode]. It has no socket and
+/// no thread: a test plays its upstreams and replicas, and its disk works in the turns.
+public final class WiredNode {
+    public static final String SET_PASSWORD = "between-nodes";
+    private static final long SECOND = 1_000_000_000L;
+    private static final long TICK_MILLIS = 100;
+
+    /// Enough for a small snapshot to go through a file.
+    private static final int TURNS_TO_REST = 12;
+
+    public final FakeUpstreams upstreams = new FakeUpstreams(this::settle);
+    public final EngineUnderTest engine;
+    private final DiskInTurns disk = new DiskInTurns();
+    private final WalksInTurns walker = new WalksInTurns(_ -> {});
+    private final Queue<Runnable> ownerTasks = new ArrayDeque<>();
+    private final RealParts parts;
+
+    private record RealParts(Replication replication, Snapshots snapshots, Optional<SetMember> member) {}
+
+    /// A node of no set.
+    ///
+    /// @param configuration lines of a `redis.conf`
+    public static WiredNode alone(Path folder, String... configuration) {
+        return new WiredNode(folder, Optional.empty(), configuration);
+    }
+
+    /// A member of `set-1` on a new disk, whose replies wait for the write quorum.
+    public static WiredNode member(Path folder, String name, String... configuration) {
+        var config = new MembershipConfig("set-1", name, true, false, false, 2 * SECOND, 2 * SECOND);
+        return new WiredNode(folder, Optional.of(config), configuration);
+    }
+
+    private WiredNode(Path folder, Optional<MembershipConfig> set, String... configuration) {
+        List<RealParts> made = new ArrayList<>();
+        // Nodes of one test must not draw the same ids.
+        long seed = set.map(MembershipConfig::name).orElse("").hashCode();
+        engine = EngineUnderTest.wired(seed, (core, fakes) -> wire(core, fakes, set, made), configuration);
+        parts = made.getFirst();
+        engine.core.settings().set(Directives.DIR, folder.toString());
+        engine.core.settings().set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
+        parts.replication().connect(engine.engine);
+        parts.member().ifPresent(this::connect);
+        parts.replication().start();
+        parts.member().ifPresent(member -> member.boot(Optional.empty(), LoadedHistory.nothing()));
+        settle();
+    }
+
+    private Engine.Parts wire(
+            EngineCore core, Engine.Parts fakes, Optional<MembershipConfig> set, List<RealParts> made) {
+        Optional<SetMember> member =
+                set.map(config -> new SetMember(core, config, new SetPassword(SET_PASSWORD, new Random(1))));
+        SnapshotDisk files = new SnapshotDisk(disk, ownerTasks::add, core.runId().hashCode() & 0xffff);
+        SnapshotLoads loads = new SnapshotLoads(core);
+        SnapshotWalks walks = new SnapshotWalks(core, files, walker, ownerTasks::add);
+        SetMembership history = member.map(SetMember::history).orElse(SetMembership.NONE);
+        Replication replication =
+                new Replication(core, new Replication.Ports(history, upstreams, Output::new, walks, loads, files));
+        Snapshots snapshots = new Snapshots(core, walks, loads, replication);
+        made.add(new RealParts(replication, snapshots, member));
+        List<EnginePart> all = new ArrayList<>(List.of(walks, snapshots, replication));
+        member.ifPresent(all::add);
+        DataGate gate = member.isPresent() ? member.get() : DataGate.OPEN;
+        return new Engine.Parts(
+                replication,
+                snapshots,
+                fakes.config(),
+                member.map(SetMember::control).orElse(fakes.membership()),
+                fakes.migration(),
+                fakes.process(),
+                new NodeCircumstances(core, replication, snapshots, gate),
+                all,
+                List.of(replication));
+    }
+
+    private void connect(SetMember member) {
+        var meta = new SetMember.MemberDisk(_ -> {}, disk, ownerTasks::add);
+        member.connect(new SetMember.Ports(
+                meta, parts.replication().ofTheSet(), _ -> {}, (_, _, _) -> {}, new Clients(), parts.snapshots()));
+        member.connect(parts.replication().forSource(_ -> upstreams));
+    }
+
+    // ------------------------------------------------------------------ time
+
+    /// The event loop has its rounds until all is done that takes no time.
+    public void settle() {
+        for (int i = 0; i < TURNS_TO_REST; i++) {
+            turn();
+        }
+    }
+
+    /// Time passes, with every tick that there is in it.
+    public void pass(long millis) {
+        for (long left = millis; left > 0; left -= TICK_MILLIS) {
+            engine.clock.advanceMillis(Math.min(left, TICK_MILLIS));
+            turn();
+        }
+        settle();
+    }
+
+    private void turn() {
+        for (Runnable task = ownerTasks.poll(); task != null; task = ownerTasks.poll()) {
+            task.run();
+        }
+        upstreams.noticeClosed();
+        engine.turn();
+        walker.run();
+        disk.run();
+    }
+
+    // ------------------------------------------------------------------ clients
+
+    public ClientUnderTest client() {
+        return engine.client();
+    }
+
+    /// What a new client hears to one request, by the time that the node has come to rest.
+    public String ask(String line) {
+        return answer(client(), line.split(" ", -1));
+    }
+
+    /// The same for `REPLICASET` and these words, from the coordinator.
+    public String order(String words) {
+        ClientUnderTest coordinator = client();
+        coordinator.send("AUTH replicaset " + SET_PASSWORD);
+        return answer(coordinator, ("REPLICASET " + words).split(" ", -1));
+    }
+
+    private String answer(ClientUnderTest client, String... words) {
+        String atOnce = client.send(words);
+        settle();
+        return atOnce + client.received();
+    }
+
+    /// A field of INFO, in the sections `replication` and `stats`.
+    public String info(String name) {
+        return find("(?m)^" + name + ":(.*)$", engine.engine.info(List.of("replication", "stats")));
+    }
+
+    /// A field of `REPLICASET STATUS`.
+    public String status(String name) {
+        return find("\"" + name + "\",? [:\"]((?<=:)-?\\d+|[^\"]*)", order("STATUS"));
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher found = Pattern.compile(pattern).matcher(text);
+        if (!found.find()) {
+            throw new AssertionError("no " + pattern + " in " + text);
+        }
+        return found.group(1);
+    }
+
+    public String replicationId() {
+        return info("master_replid");
+    }
+
+    public long offset() {
+        return Long.parseLong(info("master_repl_offset"));
+    }
+
+    // ------------------------------------------------------------------ the set
+
+    /// Makes this member the master of an epoch in which every voter must hold a write.
+    public void promote(long epoch, String... otherVoters) {
+        List<String> voters = new ArrayList<>(List.of(otherVoters));
+        voters.add(status("nodeId"));
+        order("FENCE set-1 " + epoch + " me");
+        assertThat(order("PROMOTE set-1 " + epoch + " me " + voters.size() + " " + String.join(" ", voters)))
+                .doesNotStartWith("-");
+    }
+
+    /// Another voter says that it holds all that this master has.
+    public void ackedBy(String nodeId, long epoch) {
+        assertThat(parts.member().orElseThrow().history().acked(nodeId, epoch, offset()))
+                .isTrue();
+        settle();
+    }
+
+    private final class Clients implements SetMember.ClientService {
+        @Override
+        public void dropClients(String error) {
+            engine.engine.dropClients(error);
+        }
+
+        @Override
+        public void carryClients() {
+            engine.engine.carryClients();
+        }
+    }
+
+    /// The snapshot and the stream go the way of the replies, as they do on a socket.
+    private record Output(Connection connection) implements ReplicaOutput {
+        @Override
+        public boolean canTakeMore() {
+            return true;
+        }
+
+        @Override
+        public void write(ByteBuf bytes) {
+            connection.send(ByteBufUtil.getBytes(bytes), 0, bytes.readableBytes());
+            bytes.release();
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public long pendingBytes() {
+            return 0;
+        }
+
+        @Override
+        public long sentBytes() {
+            return 0;
+        }
+
+        @Override
+        public void delaysSmallPackets(boolean wanted) {}
+    }
+}
