@@ -103,7 +103,7 @@ public final class StreamReader {
 
     /// Takes bytes that have arrived, runs the requests that are whole, and keeps the rest.
     ///
-    /// @throws RespProtocolException the bytes are no stream of requests
+    /// @throws RespProtocolException the bytes are no stream of requests; what came before them counts
     public void take(byte[] bytes, int from, int to, Applier applier) {
         if (keptLength == 0) {
             int told = run(bytes, from, from, to, applier);
@@ -157,7 +157,15 @@ public final class StreamReader {
         int whole = told;
         runEnd = at;
         int lookedAt = at;
-        while (runEnd < to && parser.parse(buffer, runEnd, to)) {
+        while (runEnd < to) {
+            try {
+                if (!parser.parse(buffer, runEnd, to)) {
+                    break;
+                }
+            } catch (RespProtocolException broken) {
+                stop(applier, buffer, toldTo, whole);
+                throw broken;
+            }
             if (runEnd >= lookedAt) {
                 lookedAt = applier.look(buffer, runEnd, to);
             }
@@ -165,10 +173,7 @@ public final class StreamReader {
             runEnd += parser.consumed();
             After after = applier.run(parser.request());
             if (after == After.STOP) {
-                if (whole > toldTo) {
-                    boolean _ = tell(applier, buffer, toldTo, whole - toldTo);
-                }
-                reset();
+                stop(applier, buffer, toldTo, whole);
                 return -1;
             }
             if (after != After.OPEN) {
@@ -188,6 +193,14 @@ public final class StreamReader {
             return -1;
         }
         return whole;
+    }
+
+    /// Nothing more is run. What has run is in the data: untold, the next link would bring it a second time.
+    private void stop(Applier applier, byte[] buffer, int toldTo, int whole) {
+        if (whole > toldTo) {
+            boolean _ = tell(applier, buffer, toldTo, whole - toldTo);
+        }
+        reset();
     }
 
     private void keep(byte[] bytes, int from, int to, int alreadyRun) {

@@ -272,6 +272,19 @@ final class UpstreamFollowerTest {
     }
 
     @Test
+    void bytes_that_are_no_command_end_the_link_and_what_came_before_them_counts() {
+        FakeUpstream upstream = synced();
+        String whole = RequestText.wire("INCR n");
+
+        upstream.sends(whole + "*2\r\n:broken\r\n" + whole);
+        node.pass(100);
+
+        assertThat(upstream.isOver()).isTrue();
+        assertThat(node.ask("GET n")).isEqualTo("\"1\"");
+        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + ID + " " + (101 + whole.length()));
+    }
+
+    @Test
     void a_link_that_a_client_kills_is_opened_again() {
         FakeUpstream upstream = synced();
 
