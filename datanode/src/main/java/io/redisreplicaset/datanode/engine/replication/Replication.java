@@ -63,6 +63,9 @@ public final class Replication
     private @Nullable Engine engine;
     private @Nullable Connected connected;
 
+    /// The link of a set's master to its source, which is its only upstream then.
+    private Optional<UpstreamFollower> ofSource = Optional.empty();
+
     /// What replication needs from the rest of the node.
     public record Ports(
             SetMembership membership,
@@ -127,9 +130,14 @@ public final class Replication
                 Objects.requireNonNull(engine),
                 lineage,
                 this::letGoOfReaders,
-                info()::showSource,
+                this::followsSourceBy,
                 ports.loads(),
                 network);
+    }
+
+    private void followsSourceBy(Optional<UpstreamFollower> link) {
+        ofSource = link;
+        info().showSource(link);
     }
 
     /// The data and its history are about to be replaced.
@@ -279,7 +287,7 @@ public final class Replication
         if (in.client().isUpstream()) {
             // An upstream says nothing of itself; all that it may want is an ack.
             if (in.count() > 1 && in.is(1, "getack")) {
-                ackWanted();
+                ofSource.orElse(follower()).ackWanted();
             }
             return;
         }

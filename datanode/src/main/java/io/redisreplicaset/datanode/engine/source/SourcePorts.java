@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /// What following a source needs from the rest of the node.
 ///
 /// @param letGoOfReaders ends whatever reads the data or its stream for others: both are about to be replaced
-/// @param showLink is told the link to the source that INFO and ROLE are to speak of; empty when there is none any more
+/// @param showLink is told the link to the source, for INFO, ROLE and GETACK; empty when there is none any more
 public record SourcePorts(
         Engine engine,
         ReplicationLineage lineage,

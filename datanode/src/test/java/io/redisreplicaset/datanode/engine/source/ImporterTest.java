@@ -159,6 +159,16 @@ final class ImporterTest {
         assertThat(source.stream().heard()).containsExactly("REPLCONF ACK " + source.offset);
     }
 
+    /// WAIT and SHUTDOWN of the source wait for that ack.
+    @Test
+    void a_source_that_asks_for_an_ack_gets_it_at_once() {
+        source.follow();
+
+        source.write("SET n 1", "REPLCONF GETACK *");
+
+        assertThat(source.stream().heard()).containsExactly("REPLCONF ACK " + source.offset);
+    }
+
     @Test
     void a_marker_in_the_stream_is_counted_but_replaced_by_one_of_this_set() {
         source.follow();
