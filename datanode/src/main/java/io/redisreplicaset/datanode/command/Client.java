@@ -4,8 +4,10 @@ import io.redisreplicaset.datanode.acl.User;
 import io.redisreplicaset.datanode.config.OutputLimits;
 import io.redisreplicaset.datanode.login.LoginChallenge;
 import io.redisreplicaset.datanode.resp.Request;
+import io.redisreplicaset.datanode.resp.RespOverflowException;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One connected client, and what the protocol remembers about it. Owned by the engine's thread.
@@ -67,6 +69,7 @@ public final class Client {
     private @Nullable RespWriter running;
 
     private Outlet outlet = (client, bytes, offset, length) -> client.connection.send(bytes, offset, length);
+    private Consumer<Client> cutOff = client -> client.connection.close();
 
     /// Where deliveries go while no request of the client runs.
     @FunctionalInterface
@@ -450,17 +453,27 @@ public final class Client {
     }
 
     /// Deliveries go through `wanted` from now on, instead of straight to the connection.
-    public void deliversThrough(Outlet wanted) {
+    ///
+    /// @param closer closes a client whose replies have left no room for a delivery
+    public void deliversThrough(Outlet wanted, Consumer<Client> closer) {
         outlet = wanted;
+        cutOff = closer;
     }
 
     /// Queues bytes that nobody asked for just now: a message, a push.
     public void deliver(byte[] bytes, int offset, int length) {
         RespWriter writer = running;
-        if (writer != null) {
-            writer.raw(bytes, offset, length);
-        } else {
+        if (writer == null) {
             outlet.deliver(this, bytes, offset, length);
+            return;
+        }
+        try {
+            writer.raw(bytes, offset, length);
+        } catch (RespOverflowException _) {
+            // The sender may be in the middle of a change, and must go on. A client that misses news may not.
+            if (!isClosing) {
+                cutOff.accept(this);
+            }
         }
     }
 }

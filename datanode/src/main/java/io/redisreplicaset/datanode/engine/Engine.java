@@ -151,7 +151,7 @@ public final class Engine {
         Client client =
                 new Client(core.clients().newId(), connection, core.clock().unixMillis());
         core.access().greet(client);
-        client.deliversThrough(core.replyGate()::deliver);
+        client.deliversThrough(core.replyGate()::deliver, dispatcher.failures()::cutOff);
         limit.connecting(client);
         core.clients().add(client);
         parts.all().forEach(part -> part.clientCame(client));

@@ -104,8 +104,8 @@ final class ReplyGateTest {
     @Test
     void a_message_does_not_overtake_what_was_answered_before() {
         on();
-        client.deliversThrough(gate::deliver);
-        other.deliversThrough(gate::deliver);
+        client.deliversThrough(gate::deliver, gate::drop);
+        other.deliversThrough(gate::deliver, gate::drop);
         pass(client, "subscribed", true, 100, 0);
 
         deliver(client, "message");
@@ -122,7 +122,7 @@ final class ReplyGateTest {
     @Test
     void a_subscriber_with_too_many_messages_held_is_cut_off() {
         on();
-        client.deliversThrough(gate::deliver);
+        client.deliversThrough(gate::deliver, gate::drop);
         pass(client, "subscribed", true, 100, 0);
         String large = "x".repeat(1024 * 1024);
         for (int i = 0; i < 31; i++) {

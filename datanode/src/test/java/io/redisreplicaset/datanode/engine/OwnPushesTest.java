@@ -1,0 +1,64 @@
+package io.redisreplicaset.datanode.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// What a request pushes to its own client, where the replies have left no room for that.
+final class OwnPushesTest {
+    private static final int MOST_BYTES = 16 * 1024;
+    private static final String KEY = "k".repeat(1000);
+
+    private final EngineUnderTest node = EngineUnderTest.withReplyBytes(MOST_BYTES);
+    private final ClientUnderTest client = node.client();
+    private final ClientUnderTest other = node.client();
+
+    @BeforeEach
+    void a_value_that_nearly_fills_a_reply() {
+        other.send("SET large " + "x".repeat(MOST_BYTES - 200));
+        other.send("SADD " + KEY + " m");
+        client.send("HELLO 3");
+    }
+
+    private void removeBehindLargeReply() {
+        client.sendTogether("MULTI", "GET large", "SREM " + KEY + " m");
+        client.send("EXEC");
+    }
+
+    private void requireClosedAndDone() {
+        assertThat(other.send("EXISTS " + KEY)).isEqualTo(":0");
+        assertThat(node.replica().digest()).isEqualTo(node.digest());
+        assertThat(client.connection.isClosed).isTrue();
+        assertThat(node.logged).singleElement().asString().contains("output buffer limits");
+    }
+
+    @Test
+    void an_invalidation_closes_the_client_and_not_the_node() {
+        client.send("CLIENT TRACKING ON");
+        client.send("SCARD " + KEY);
+
+        removeBehindLargeReply();
+
+        requireClosedAndDone();
+    }
+
+    @Test
+    void a_keyspace_event_does_not_stop_its_command_halfway() {
+        other.send("CONFIG SET notify-keyspace-events KEA");
+        client.send("PSUBSCRIBE __key*");
+
+        removeBehindLargeReply();
+
+        requireClosedAndDone();
+    }
+
+    @Test
+    void a_line_for_a_monitor_does_not_keep_the_change_from_the_replicas() {
+        client.send("MONITOR");
+
+        removeBehindLargeReply();
+
+        requireClosedAndDone();
+    }
+}
