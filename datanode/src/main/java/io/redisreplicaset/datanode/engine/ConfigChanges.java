@@ -10,6 +10,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.failure.PlainReason;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,10 @@ public final class ConfigChanges implements ConfigControl {
     }
 
     private static final Set<String> FIXED_WHILE_LOADING = Set.of("dir", "appendonly");
+
+    /// Their reactions never fail, and drop what the old value does not bring back: passwords that ACL has set, and
+    /// entries of the slow log. So they come when all others have succeeded.
+    private static final Set<Directive<?>> IRREVOCABLE = Set.of(Directives.REQUIRE_PASS, Directives.SLOWLOG_MAX_LENGTH);
 
     private final EngineCore core;
     private final Optional<ConfigFile> file;
@@ -162,6 +167,7 @@ public final class ConfigChanges implements ConfigControl {
                 throw failed(name, String.valueOf(refused.getMessage()));
             }
         }
+        changes.sort(Comparator.comparing(change -> IRREVOCABLE.contains(change.directive())));
         List<Settings.Change> undo = new ArrayList<>();
         changes.forEach(change -> undo.add(settings.apply(change)));
         react(changes, undo);
@@ -197,17 +203,19 @@ public final class ConfigChanges implements ConfigControl {
     }
 
     private void react(List<Settings.Change> changes, List<Settings.Change> undo) {
+        List<Settings.Change> begun = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {
             Settings.Change change = changes.get(i);
             Reaction reaction = reactions.get(change.directive());
             if (reaction == null || (change.hasValueOf(undo.get(i)) && !reactToOldValue.contains(change.directive()))) {
                 continue;
             }
+            begun.add(change);
             try {
                 reaction.changed();
             } catch (ConfigException refused) {
                 undo.forEach(core.settings()::apply);
-                reactAgain(undo);
+                reactAgain(begun);
                 throw failed(change.directive().name(), String.valueOf(refused.getMessage()));
             }
         }

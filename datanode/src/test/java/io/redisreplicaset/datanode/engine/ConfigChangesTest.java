@@ -88,6 +88,32 @@ final class ConfigChangesTest {
     }
 
     @Test
+    void take_back_only_what_was_done() {
+        node.config.onChange(Directives.HZ, () -> reactions.add("hz"));
+        node.config.onChange(Directives.TIMEOUT_SECONDS, ConfigChangesTest::refuse);
+
+        assertThatThrownBy(() -> set("hz", "20", "timeout", "5")).hasMessageEndingWith("not today");
+        assertThatThrownBy(() -> set("timeout", "5", "hz", "30")).hasMessageEndingWith("not today");
+
+        assertThat(reactions).isEmpty();
+    }
+
+    @Test
+    void leave_the_passwords_of_the_default_user_where_a_reaction_fails() {
+        node.client().send("ACL SETUSER default >secret");
+        node.config.onChange(Directives.TIMEOUT_SECONDS, ConfigChangesTest::refuse);
+
+        assertThatThrownBy(() -> set("requirepass", "new", "timeout", "5")).hasMessageEndingWith("not today");
+
+        assertThat(node.client().send("PING")).startsWith("-NOAUTH");
+        assertThat(node.client().send("AUTH secret")).isEqualTo("+OK");
+    }
+
+    private static void refuse() throws ConfigException {
+        throw new ConfigException("not today");
+    }
+
+    @Test
     void do_what_is_followed_at_once_and_again_when_one_of_the_values_changes() throws ConfigException {
         node.config.follow(
                 () -> reactions.add(value(Directives.HZ) + " " + value(Directives.TIMEOUT_SECONDS)),
