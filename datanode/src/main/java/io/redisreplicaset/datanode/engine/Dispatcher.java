@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The order of the checks is Redis's, since clients tell situations apart by which error they get.
 final class Dispatcher {
+    /// The requests of a burst share a reading of the wall clock until it is so old.
+    private static final long CLOCK_READING_NANOS = 1_000_000;
+
 
     private final Node node;
     private final CommandLookup lookup;
@@ -72,6 +75,9 @@ final class Dispatcher {
 
         long nowMillis;
         long lastNanos;
+
+        /// When `nowMillis` was read.
+        long readNanos;
     }
 
     Dispatcher(
@@ -104,7 +110,7 @@ final class Dispatcher {
         return new Invocation(node, expiry, nobody, placeholder, new RespWriter(16));
     }
 
-    /// Begins a burst: the requests of one client that are there at once share one reading of the clocks.
+    /// Begins a burst: the requests of one client that are there at once.
     void beginBurst() {
         burst.touchedData = false;
         readClocks();
@@ -119,6 +125,7 @@ final class Dispatcher {
     void readClocks() {
         burst.nowMillis = clock.unixMillis();
         burst.lastNanos = clock.nanos();
+        burst.readNanos = burst.lastNanos;
         node.keyspace().access().now(burst.nowMillis);
         tracksLatencies = node.settings().isOn(Directives.LATENCY_TRACKING);
     }
@@ -188,6 +195,9 @@ final class Dispatcher {
         }
         if (!servesDuringScript) {
             node.invalidations().ends(client, spec);
+        }
+        if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
+            readClocks();
         }
     }
 

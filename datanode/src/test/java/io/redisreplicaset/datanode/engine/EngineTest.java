@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.acl.SetUser;
 import io.redisreplicaset.datanode.command.Client;
+import io.redisreplicaset.datanode.resp.Request;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
@@ -24,15 +25,26 @@ final class EngineTest {
     }
 
     @Test
+    void a_time_to_live_does_not_begin_before_a_slow_request_of_the_same_burst() {
+        node.engine.beginBurst(client.client());
+        node.clock.advanceMillis(1_000);
+        node.engine.run(client.client(), Request.of("KEYS", "*"));
+        node.engine.run(client.client(), Request.of("SET", "lock", "mine", "PX", "500"));
+        node.engine.endBurst(client.client());
+
+        assertThat(node.client().send("PTTL lock")).isEqualTo(":500");
+    }
+
+    @Test
     void large_replies_leave_before_the_burst_is_over() {
         client.send("SET large " + "x".repeat(700_000));
         node.engine.beginBurst(client.client());
         for (int i = 0; i < 2; i++) {
-            node.engine.run(client.client(), io.redisreplicaset.datanode.resp.Request.of("GET", "large"));
+            node.engine.run(client.client(), Request.of("GET", "large"));
         }
 
         assertThat(client.connection.takeSent()).hasSizeGreaterThan(1_400_000);
-        node.engine.run(client.client(), io.redisreplicaset.datanode.resp.Request.of("PING"));
+        node.engine.run(client.client(), Request.of("PING"));
         node.engine.endBurst(client.client());
         assertThat(client.received()).isEqualTo("+PONG");
     }
