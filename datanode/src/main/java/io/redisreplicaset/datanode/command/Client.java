@@ -60,6 +60,7 @@ public final class Client {
     private boolean isNoTouch;
     private boolean isStatusWatcher;
     private long lastInteractionMillis;
+    private long lastUnreadBytes;
     private @Nullable CommandSpec lastCommand;
     private long lastWriteOffset;
     private long heldBytes;
@@ -379,6 +380,15 @@ public final class Client {
 
     public void interacted(long nowMillis) {
         lastInteractionMillis = nowMillis;
+    }
+
+    /// It counts as an interaction that the client has taken some of its replies since the last call.
+    public void noteUnreadBytes(long nowMillis) {
+        long unreadBytes = connection.pendingBytes();
+        if (unreadBytes < lastUnreadBytes) {
+            interacted(nowMillis);
+        }
+        lastUnreadBytes = unreadBytes;
     }
 
     public @Nullable CommandSpec lastCommand() {

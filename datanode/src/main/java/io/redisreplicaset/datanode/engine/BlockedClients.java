@@ -124,6 +124,7 @@ final class BlockedClients {
 
     private void end(Client client) {
         client.stopped();
+        client.interacted(dispatcher.nowMillis());
         core.stats().netOutputBytes += reply.length();
         core.replyGate().pass(client, reply, true, core.stream().offset(), dispatcher.burstNanos());
         reply.clear(); // a large one would stay on the heap

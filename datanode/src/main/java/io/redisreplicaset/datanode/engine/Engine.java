@@ -251,6 +251,7 @@ public final class Engine {
     /// Lets the replies of a burst go, or holds them for the quorum.
     public void endBurst(Client client) {
         client.stopped();
+        client.interacted(dispatcher.nowMillis());
         if (client.isReplica() && replies.length() > 0) {
             ReplicaStrayReply.drop(core, client, replies);
             return;

@@ -4,7 +4,8 @@ import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.config.Directives;
 import java.util.List;
 
-/// `timeout`: closes clients that have asked for nothing for so long, save for those that only listen or wait.
+/// `timeout`: closes clients that have neither sent nor taken anything for so long, save for those that only listen or
+/// wait.
 final class IdleClients {
     private IdleClients() {}
 
@@ -15,6 +16,7 @@ final class IdleClients {
         }
         long now = core.clock().unixMillis();
         for (Client client : List.copyOf(core.clients().all())) {
+            client.noteUnreadBytes(now);
             if (!mayIdle(client) && now - client.lastInteractionMillis() > timeoutMillis) {
                 core.log().verbose("Closing idle client");
                 client.connection().close();
@@ -25,6 +27,7 @@ final class IdleClients {
     private static boolean mayIdle(Client client) {
         return client.kind() != Client.Kind.NORMAL
                 || (client.isParked() && !client.waitsForReplies())
+                || client.isMonitor()
                 || client.isStatusWatcher()
                 || client.subscriptions().count() > 0;
     }

@@ -166,6 +166,56 @@ final class EngineTest {
     }
 
     @Test
+    void a_monitor_is_never_idle() {
+        client.send("CONFIG SET timeout 10");
+        client.send("MONITOR");
+
+        node.pass(12_000);
+
+        assertThat(client.connection.isClosed).isFalse();
+    }
+
+    @Test
+    void a_client_that_has_waited_for_a_key_is_idle_only_from_its_answer_on() {
+        client.send("CONFIG SET timeout 10");
+        client.send("BLPOP jobs 0");
+        node.pass(12_000);
+
+        node.client().send("RPUSH jobs first");
+        node.pass(6_000);
+        assertThat(client.connection.isClosed).isFalse();
+
+        node.pass(6_000);
+        assertThat(client.connection.isClosed).isTrue();
+    }
+
+    @Test
+    void a_client_whose_request_took_long_is_idle_only_from_its_answer_on() {
+        client.send("CONFIG SET timeout 10");
+        node.engine.beginBurst(client.client());
+        node.clock.advanceMillis(12_000);
+        node.engine.run(client.client(), Request.of("KEYS", "*"));
+        node.engine.endBurst(client.client());
+
+        node.turn();
+
+        assertThat(client.connection.isClosed).isFalse();
+    }
+
+    @Test
+    void a_client_is_not_idle_while_it_takes_a_large_reply() {
+        client.send("CONFIG SET timeout 10");
+        for (int left = 3; left > 0; left--) {
+            client.connection.pendingBytes = left * 1_000_000L;
+            node.pass(6_000);
+        }
+        assertThat(client.connection.isClosed).isFalse();
+
+        node.pass(12_000);
+        assertThat(client.connection.isClosed).isTrue();
+    }
+
+    @Test
     void an_idle_client_is_not_closed_by_default() {
         node.pass(100_000_000);
 
