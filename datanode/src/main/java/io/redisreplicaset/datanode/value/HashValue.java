@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.Packed;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,6 @@ public final class HashValue extends Compound {
 
     /// In the place of the time of a field that is not there.
     public static final long NO_FIELD = -1;
-
-    /// So often a field is drawn that is over, before those are counted that are not.
-    private static final int MOST_DRAWS = 100;
 
     private long nowMillis = Long.MIN_VALUE;
 
@@ -274,10 +272,14 @@ public final class HashValue extends Compound {
             return 0;
         }
         return table().scan(cursor, record -> {
-            if (!isOver(ElementRecord.time(memory, memory.at(record)))) {
+            if (isSeen(record)) {
                 visit(record, visitor);
             }
         });
+    }
+
+    private boolean isSeen(int record) {
+        return !isOver(ElementRecord.time(memory, memory.at(record)));
     }
 
     private void visit(int record, Visitor visitor) {
@@ -285,29 +287,19 @@ public final class HashValue extends Compound {
         visitor.field(ElementRecord.element(memory, at), ElementRecord.value(memory, at));
     }
 
-    /// One of the fields that are seen, drawn at random, each with the same chance. There must be one.
-    public void random(RandomGenerator random, Visitor visitor) {
+    /// Shows each visitor one of the fields that are seen, drawn at random, each with the same chance. There must be
+    /// one. Valid until the hash changes.
+    public Consumer<Visitor> draws(RandomGenerator random) {
         if (isPacked()) {
             Packed row = row();
             int over = (int) over(); // those stand first
-            int at = row.at(stride() * (over + random.nextInt(row.size() / stride() - over)));
-            visitor.field(row.bytes(at), row.bytes(row.next(at)));
-            return;
+            return visitor -> {
+                int at = row.at(stride() * (over + random.nextInt(row.size() / stride() - over)));
+                visitor.field(row.bytes(at), row.bytes(row.next(at)));
+            };
         }
-        ElementTable table = table();
-        for (int i = 0; i < MOST_DRAWS; i++) {
-            int record = table.random(random);
-            if (!isOver(ElementRecord.time(memory, memory.at(record)))) {
-                visit(record, visitor);
-                return;
-            }
-        }
-        long[] passedOver = {random.nextLong(seen())};
-        forEach((field, value) -> {
-            if (passedOver[0]-- == 0) {
-                visitor.field(field, value);
-            }
-        });
+        FieldDraws draws = new FieldDraws(table(), this::isSeen, random);
+        return visitor -> visit(draws.next(), visitor);
     }
 
     /// All fields with their times, also those whose time is over: another node has the same copy.

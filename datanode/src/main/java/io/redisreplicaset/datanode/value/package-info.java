@@ -17,7 +17,7 @@
 /// | [StreamFiller] | a stream out of a dump |
 /// | `StreamRows`, `StreamRowCheck`, `GroupCompaction` | how entries lie in memory; rows of others; moving a group |
 /// | `OptionalTree`, `RecordIterator`, `Named` | trees that are there only while they are needed; records with names |
-/// | `ExpiringFields` | hashes of which fields expire |
+/// | `ExpiringFields`, `FieldDraws` | hashes of which fields expire; drawing among the fields that are not over |
 /// | `NumberRow`, `PackedScore` | a small set of numbers; the score of a packed member |
 ///
 /// The objects are light views of bytes, as those of `structure`, of which they are made. Whoever changes a value

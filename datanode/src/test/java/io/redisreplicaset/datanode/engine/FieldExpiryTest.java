@@ -1,7 +1,9 @@
 package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,11 @@ final class FieldExpiryTest {
     }
 
     private void many(String key) {
-        for (int i = 0; i < MANY; i += 100) {
+        many(key, MANY);
+    }
+
+    private void many(String key, int count) {
+        for (int i = 0; i < count; i += 100) {
             StringBuilder line = new StringBuilder("HSETEX " + key + " PX 100 FIELDS 100");
             for (int j = i; j < i + 100; j++) {
                 line.append(" f").append(j).append(' ').append(j);
@@ -34,6 +40,16 @@ final class FieldExpiryTest {
             assertThat(client.send(line.toString())).isEqualTo(":1");
         }
         node.history();
+    }
+
+    @Test
+    void many_draws_walk_once_over_fields_whose_time_is_over() {
+        many("h", 20 * MANY);
+        client.send("HSETEX h EX 100 FIELDS 1 c 3");
+
+        String drawn = assertTimeout(Duration.ofSeconds(5), () -> later("HRANDFIELD h -10000"));
+
+        assertThat(drawn.split("[^a-z0-9]+")).containsOnly("", "b", "c").hasSize(10_001);
     }
 
     @Test

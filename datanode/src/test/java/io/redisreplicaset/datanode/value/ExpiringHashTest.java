@@ -147,7 +147,7 @@ final class ExpiringHashTest {
             } while (cursor != 0);
             assertThat(scanned).as("seed %s", seed).isEqualTo(seen);
             if (!seen.isEmpty()) {
-                hash.random(random, (field, value) -> assertThat(seen).containsEntry(text(field), text(value)));
+                hash.draws(random).accept((field, value) -> assertThat(seen).containsEntry(text(field), text(value)));
             }
         }
 

@@ -287,7 +287,7 @@ public final class HashCommands {
             if (hash == null) {
                 in.reply().nil();
             } else {
-                hash.random(random, (field, _) -> in.reply().bulk(field));
+                hash.draws(random).accept((field, _) -> in.reply().bulk(field));
             }
             return;
         }
@@ -307,9 +307,10 @@ public final class HashCommands {
                 in.reply().bulk(value);
             }
         };
+        Consumer<HashValue.Visitor> draws = hash.draws(random);
         if (count < 0) {
             for (long i = 0; i < drawn; i++) {
-                hash.random(random, reply);
+                draws.accept(reply);
             }
             return;
         }
@@ -317,14 +318,14 @@ public final class HashCommands {
                 in,
                 count,
                 size,
-                () -> draw(hash, random),
+                () -> draw(draws),
                 each -> hash.forEach((field, value) -> each.accept(new Drawn<>(new KeyBytes(field), value))),
                 field -> reply.field(field.element().bytes(), field.with()));
     }
 
-    private static Drawn<byte[]> draw(HashValue hash, ThreadLocalRandom random) {
+    private static Drawn<byte[]> draw(Consumer<HashValue.Visitor> draws) {
         List<Drawn<byte[]>> one = new ArrayList<>(1);
-        hash.random(random, (field, value) -> one.add(new Drawn<>(new KeyBytes(field), value)));
+        draws.accept((field, value) -> one.add(new Drawn<>(new KeyBytes(field), value)));
         return one.getFirst();
     }
 }
