@@ -50,7 +50,7 @@ final class FieldValueCommands {
         table.add(Group.HASH
                 .command("hsetex", -6, "8.0.0", "Gives fields their values and a time to live.")
                 .arguments("""
-                        key [condition(FNX|FXX)]
+                        key [key-condition(NX|XX)] [condition(FNX|FXX)]
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
                             PXAT=unix-time-milliseconds:unix-time|KEEPTTL)]
                         FIELDS=fields(numfields:integer data(field value)...)
@@ -130,6 +130,10 @@ final class FieldValueCommands {
 
     /// What stands before HSETEX's fields.
     private static final class Options {
+        /// NX and XX, which Valkey has, are about the key; FNX and FXX about the fields.
+        boolean onlyIfNoKey;
+
+        boolean onlyIfKey;
         boolean onlyIfNone;
         boolean onlyIfAll;
         boolean keepsTimes;
@@ -167,6 +171,12 @@ final class FieldValueCommands {
                     }
                     options.onlyIfAll = in.is(i, "fxx");
                     options.onlyIfNone = !options.onlyIfAll;
+                } else if (in.is(i, "nx") || in.is(i, "xx")) {
+                    options.onlyIfNoKey |= in.is(i, "nx");
+                    options.onlyIfKey |= in.is(i, "xx");
+                    if (options.onlyIfNoKey && options.onlyIfKey) {
+                        throw ErrorReply.syntax();
+                    }
                 } else {
                     throw new ErrorReply("ERR unknown argument: " + in.text(i));
                 }
@@ -185,6 +195,9 @@ final class FieldValueCommands {
         }
 
         boolean allow(Invocation in, @Nullable HashValue hash) {
+            if (hash == null ? onlyIfKey : onlyIfNoKey) {
+                return false;
+            }
             if (!onlyIfNone && !onlyIfAll) {
                 return true;
             }
