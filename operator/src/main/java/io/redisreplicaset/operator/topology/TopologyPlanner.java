@@ -34,7 +34,9 @@ public final class TopologyPlanner {
     public static Plan carefulPlan(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(whileUnsettled(view));
         actions.addAll(follows(view, master));
-        new Upstreams(view, master).nextLook().ifPresent(actions::add);
+        Upstreams upstreams = new Upstreams(view, master);
+        upstreams.nextLook().ifPresent(actions::add);
+        actions.addAll(upstreams.looksAtWaysBack());
         actions.addAll(labels(view, master));
         actions.addAll(leading(view, master.name()));
         return new Plan(actions, relief(view, master));

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.topology;
 
+import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.TopologyType;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 /// To pass on, a node must be synced and stable; but whoever already follows a reachable replica stays with it while
 /// that one is catching up, so a link that breaks high up moves one node, and not all below it twice. That lasts for
 /// the detection timeout: nothing that is written reaches those below, and they may be needed for the quorum.
+/// Going back down is in no hurry, and waits until it costs no full sync: [WayBack].
 final class Upstreams {
     private final ClusterView view;
     private final ObservedNode master;
@@ -101,12 +103,54 @@ final class Upstreams {
         });
     }
 
+    /// What it takes to learn when the nodes that wait to go back down may do so.
+    List<Action> looksAtWaysBack() {
+        TreeLayout layout = layout();
+        return view.observed().nodes().stream()
+                .flatMap(node -> thatPassOn(node, layout).flatMap(relay -> closedWay(node, relay, layout).stream()))
+                .flatMap(way -> way.nextLook().stream())
+                .distinct()
+                .toList();
+    }
+
     private ObservedNode nearestThatPassesOn(ObservedNode node, TreeLayout layout) {
-        return Stream.iterate(layout.above(node.name()), Optional::isPresent, above -> above.flatMap(layout::above))
-                .flatMap(above -> above.flatMap(view.observed()::node).stream())
-                .filter(candidate -> isInService(candidate) && passesOnTo(candidate, node))
+        return thatPassOn(node, layout)
+                .filter(relay -> closedWay(node, relay, layout).isEmpty())
                 .findFirst()
                 .orElse(master);
+    }
+
+    private Stream<ObservedNode> thatPassOn(ObservedNode node, TreeLayout layout) {
+        return above(node, layout).filter(candidate -> isInService(candidate) && passesOnTo(candidate, node));
+    }
+
+    /// The nearest first.
+    private Stream<ObservedNode> above(ObservedNode node, TreeLayout layout) {
+        return Stream.iterate(layout.above(node.name()), Optional::isPresent, above -> above.flatMap(layout::above))
+                .flatMap(above -> above.flatMap(view.observed()::node).stream());
+    }
+
+    /// Present where the node is served from above the relay, and has to stay there for now.
+    private Optional<WayBack> closedWay(ObservedNode node, ObservedNode relay, TreeLayout layout) {
+        boolean isServed = !isCutOff(node)
+                && view.fresh(node)
+                        .filter(status ->
+                                view.isSynced(status) || status.link().status() == LinkStatus.SYNC)
+                        .isPresent();
+        return isServed && above(relay, layout).anyMatch(higher -> follows(node, higher))
+                ? Optional.of(new WayBack(view, node, relay)).filter(way -> !way.isOpen())
+                : Optional.empty();
+    }
+
+    private boolean isCutOff(ObservedNode node) {
+        return cutOffAt(node).filter(at -> !at.isAfter(view.now())).isPresent();
+    }
+
+    private static boolean follows(ObservedNode node, ObservedNode upstream) {
+        return node.status()
+                .known()
+                .flatMap(known -> known.link().upstream())
+                .equals(upstream.address().map(Address::toString));
     }
 
     private boolean isInService(ObservedNode node) {
@@ -119,19 +163,13 @@ final class Upstreams {
         // One that can't apply what comes may be without a link for minutes, and so would be all behind it.
         Optional<NodeStatus> status =
                 view.fresh(candidate).filter(known -> known.role() == NodeRole.REPLICA && !known.hasFailedToApply());
-        boolean isCutOff =
-                cutOffAt(candidate).filter(at -> !at.isAfter(view.now())).isPresent();
-        if (status.isEmpty() || candidate.address().isEmpty() || isCutOff) {
+        if (status.isEmpty() || candidate.address().isEmpty() || isCutOff(candidate)) {
             return false;
         }
-        boolean isFollowedAlready = node.status()
-                .known()
-                .flatMap(known -> known.link().upstream())
-                .equals(candidate.address().map(Address::toString));
         boolean isStable = candidate
                 .readySince()
                 .filter(since -> !since.plus(Deadlines.STABLE).isAfter(view.now()))
                 .isPresent();
-        return isFollowedAlready || (view.isSynced(status.get()) && isStable);
+        return follows(node, candidate) || (view.isSynced(status.get()) && isStable);
     }
 }

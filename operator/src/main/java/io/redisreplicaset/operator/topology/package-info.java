@@ -25,6 +25,7 @@
 /// |---|---|
 /// | [TopologyPlanner], [Plan] | nodes to make and to end, labels, peers; what it found |
 /// | `Upstreams`, `VoterPlan` | whom each replica follows; which change of voters comes next |
+/// | `WayBack` | when a node that went around a replica moves below it again |
 /// | `TreeLayout` | the place of each node in a tree, zone by zone |
 /// | `FirstNode`, `RollingUpdate` | one node tries the user's configuration first; nodes are replaced one by one |
 /// | [SwitchoverTargets] | who could take over in a planned way |

@@ -2,9 +2,11 @@ package io.redisreplicaset.operator.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.TopologyType;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -124,6 +126,63 @@ final class UpstreamsTest {
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
 
         set.later(Duration.ofMillis(1));
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
+    }
+
+    /// Node 2 went around node 1, which is back, and has the stream from the master.
+    private static SetSketch goneAround() {
+        return SetSketch.running(3).chain();
+    }
+
+    private static List<Action> plan(SetSketch set) {
+        ClusterView view = set.view();
+        return TopologyPlanner.plan(view, view.observed().nodes().getFirst()).actions();
+    }
+
+    @Test
+    void a_node_goes_back_below_a_replica_only_when_neither_is_far_ahead_of_the_other() {
+        SetSketch set = goneAround().with(2, node -> node.offset = 5_000_000);
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+
+        set.node(1).offset = 9_000_000;
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+
+        set.node(1).offset = 4_999_000;
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
+    }
+
+    @Test
+    void only_answers_of_the_same_moment_are_compared_and_both_are_asked_once_a_second() {
+        SetSketch set = goneAround().later(Duration.ofMillis(400));
+        set.node(1).askedAt = set.now;
+        assertThat(plan(set))
+                .containsExactly(new Action.WaitUntil(
+                        SetSketch.NOW.plusSeconds(1), "waiting for cache-1 and cache-2 to be level"));
+
+        set.later(Duration.ofMillis(600));
+        assertThat(plan(set)).contains(new Action.Ask("cache-1"), new Action.Ask("cache-2"));
+
+        set.node(1).askedAt = set.now;
+        set.node(2).askedAt = set.now.plusMillis(1);
+        assertThat(plan(set)).contains(new Action.Follow("cache-2", 1, "cache-1", SetSketch.address(1)));
+    }
+
+    @Test
+    void a_node_finishes_its_copy_before_it_goes_back() {
+        SetSketch set = goneAround().with(2, node -> node.synced = false);
+        set.node(2).linkStatus = LinkStatus.SYNC;
+
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+    }
+
+    @Test
+    void a_node_that_gets_nothing_where_it_is_goes_back_at_once() {
+        SetSketch set = goneAround().with(1, node -> node.offset = 5_000_000);
+        set.node(2).hears(0, true, SetSketch.TIMEOUT.toMillis());
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
+
+        set.node(2).hears(0, true, 50).synced = false;
+        set.node(2).linkStatus = LinkStatus.DOWN;
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
     }
 
