@@ -45,7 +45,9 @@ public record CoordinatorMemory(
     }
 
     /// An attempt at one stage, and since when this coordinator has seen it so.
-    public record SeenAttempt(long epoch, FailoverStage stage, Instant since) {}
+    ///
+    /// @param targetFarAt when a switchover last had to wait for its target to come close
+    public record SeenAttempt(long epoch, FailoverStage stage, Instant since, Optional<Instant> targetFarAt) {}
 
     public static CoordinatorMemory fresh(String coordinator, Instant now) {
         return new CoordinatorMemory(
@@ -66,7 +68,7 @@ public record CoordinatorMemory(
                         .orElseGet(() -> new SeenMaster(known.epoch(), now)));
         Optional<SeenAttempt> seen = record.attempt()
                 .map(open -> attempt.filter(known -> known.epoch() == open.epoch() && known.stage() == open.stage())
-                        .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now)));
+                        .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now, Optional.empty())));
         // Each mastership has a marker of its own, and the patience for it begins anew.
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         Optional<SeenMaster> waiting = record.unfinished()
@@ -89,6 +91,13 @@ public record CoordinatorMemory(
     CoordinatorMemory missing(Set<String> disks) {
         return new CoordinatorMemory(
                 coordinator, watchingSince, master, attempt, unsettled, disks, failures, backOffUntil, missed);
+    }
+
+    CoordinatorMemory withTargetFarAt(Instant now) {
+        Optional<SeenAttempt> far =
+                attempt.map(seen -> new SeenAttempt(seen.epoch(), seen.stage(), seen.since(), Optional.of(now)));
+        return new CoordinatorMemory(
+                coordinator, watchingSince, master, far, unsettled, lostDisks, failures, backOffUntil, missed);
     }
 
     CoordinatorMemory afterFailure(Instant now) {

@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /// The three steps that a planned switchover has before its fencing: new connections are led to the target, the master
 /// holds its writes, and the target catches up. If the offsets do not meet in time the writes go on where they were:
-/// none was lost and none refused. None of the steps is taken while the target is far behind.
+/// none was lost and none refused. None of the steps is taken while the target is far behind, and
+/// their time counts from when it has come close.
 final class PausedMaster {
     /// A replica applies so much in milliseconds.
     private static final long CLOSE_BYTES = 1 << 20;
@@ -33,7 +34,13 @@ final class PausedMaster {
     FailoverStep step(OpenAttempt open) {
         Voter target = attempt.target().orElseThrow();
         String name = attempt.from().orElseThrow().name();
-        Instant deadline = attempt.startedAt().plus(Deadlines.SWITCHOVER);
+        Instant closeSince = open.memory()
+                .attempt()
+                .flatMap(CoordinatorMemory.SeenAttempt::targetFarAt)
+                .orElse(attempt.startedAt());
+        Optional<NodeStatus> master = view.servingMaster();
+        boolean isFar = master.filter(status -> isWaitedFor(target, status)).isPresent();
+        Instant deadline = deadline(isFar ? attempt.startedAt() : closeSince);
         if (isLost(open)) {
             return open.giveUp("the master does not serve any more", open.memory());
         }
@@ -44,16 +51,16 @@ final class PausedMaster {
             actions.add(new Action.Pause(name, 0));
             return new FailoverStep(actions, end.memory(), end.phase(), end.phaseReason());
         }
-        Optional<NodeStatus> master = view.servingMaster();
         if (master.isEmpty()) {
             // One answer that comes late ends nothing: its writes may be held already.
             return open.waitingShortly(List.of(new Action.Ask(name)), "waiting for " + name + " to answer");
         }
-        if (!master.get().writes().paused() && !SwitchoverTargets.isUrgent(view) && !isClose(target, master.get())) {
-            return open.waitingShortly(
-                    List.of(new Action.Ask(target.name())), "waiting for " + target.name() + " to come close");
+        if (isFar) {
+            return new OpenAttempt(view, attempt, open.memory().withTargetFarAt(view.now()))
+                    .waitingShortly(
+                            List.of(new Action.Ask(target.name())), "waiting for " + target.name() + " to come close");
         }
-        Optional<Instant> isLed = clientsAreLedAt(target);
+        Optional<Instant> isLed = clientsAreLedAt(target, closeSince);
         if (!master.get().writes().paused()
                 && isLed.filter(view.now()::isBefore).isPresent()) {
             return lead(open, target, isLed.get());
@@ -64,18 +71,31 @@ final class PausedMaster {
             return open.waitingShortly(
                     List.of(new Action.Pause(name, seconds * 1000)), "holding the writes of " + name);
         }
-        // Replies that wait for a disk get out before the fence, unless that disk is why the master is relieved.
-        boolean awaitsOwnDisk = master.get().disk().isAwaited() && master.get().hasHealthyDisk();
-        boolean haveMet = !awaitsOwnDisk
-                && view.fresh(target)
-                        .filter(status -> status.position().equals(master.get().position()))
-                        .filter(status -> !status.disk().isAwaited())
-                        .isPresent();
-        return haveMet
+        return haveMet(target, master.get())
                 ? open.fence()
                 : open.waitingShortly(
                         List.of(new Action.Ask(name), new Action.Ask(target.name())),
                         "waiting for " + target.name() + " to hold everything");
+    }
+
+    private Instant deadline(Instant begin) {
+        Instant latest = attempt.startedAt().plus(Deadlines.LATE_SWITCHOVER);
+        Instant end = begin.plus(Deadlines.SWITCHOVER);
+        return end.isBefore(latest) ? end : latest;
+    }
+
+    private boolean haveMet(Voter target, NodeStatus master) {
+        // Replies that wait for a disk get out before the fence, unless that disk is why the master is relieved.
+        boolean awaitsOwnDisk = master.disk().isAwaited() && master.hasHealthyDisk();
+        return !awaitsOwnDisk
+                && view.fresh(target)
+                        .filter(status -> status.position().equals(master.position()))
+                        .filter(status -> !status.disk().isAwaited())
+                        .isPresent();
+    }
+
+    private boolean isWaitedFor(Voter target, NodeStatus master) {
+        return !master.writes().paused() && !SwitchoverTargets.isUrgent(view) && !isClose(target, master);
     }
 
     /// Whether holding the writes for it would be short. Only the target is asked meanwhile, and the master a few times
@@ -89,8 +109,8 @@ final class PausedMaster {
 
     /// When the proxies lead new connections to the target, or are not waited for any longer. Empty where clients
     /// follow by themselves.
-    private Optional<Instant> clientsAreLedAt(Voter target) {
-        Instant latest = attempt.startedAt().plus(Deadlines.PROXIES_FOLLOW.multipliedBy(2));
+    private Optional<Instant> clientsAreLedAt(Voter target, Instant closeSince) {
+        Instant latest = closeSince.plus(Deadlines.PROXIES_FOLLOW.multipliedBy(2));
         return view.observed().endpoint().map(endpoint -> {
             Instant followed = endpoint.since().plus(Deadlines.PROXIES_FOLLOW);
             return endpoint.node().equals(target.name()) && followed.isBefore(latest) ? followed : latest;

@@ -13,8 +13,11 @@ public final class Deadlines {
     /// How long an attempt may last before it is given up.
     public static final Duration ATTEMPT = Duration.ofSeconds(10);
 
-    /// How long a planned switchover may hold the writes of the master.
+    /// How long a planned switchover may wait for its target to come close, and then hold the writes of the master.
     public static final Duration SWITCHOVER = Duration.ofSeconds(5);
+
+    /// How long both may take together. The rest of [#ATTEMPT] is for the fencing and the promotion.
+    public static final Duration LATE_SWITCHOVER = Duration.ofMillis(7500);
 
     /// How often the offsets are read while writes are held.
     public static final Duration SWITCHOVER_POLL = Duration.ofMillis(10);

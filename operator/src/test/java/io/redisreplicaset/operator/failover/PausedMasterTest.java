@@ -88,6 +88,43 @@ final class PausedMasterTest {
         assertThat(StepUnderTest.of(set).all(Action.Pause.class)).hasSize(1);
     }
 
+    /// Node 2 is far behind for so long, and close from then on.
+    ///
+    /// @return what the coordinator remembers by then
+    private static CoordinatorMemory comesCloseAfter(SetSketch set, Duration time) {
+        set.node(0).offset = 50_000_000;
+        passes(set, time);
+        CoordinatorMemory memory = StepUnderTest.of(set).step().memory();
+        set.node(2).offset = 49_900_000;
+        return memory;
+    }
+
+    @Test
+    void a_target_that_comes_close_late_is_still_led_to_and_expected_before_a_write_is_held() {
+        SetSketch set = pausing().clientsLedTo("cache-0", Duration.ofHours(1));
+        CoordinatorMemory memory = comesCloseAfter(set, Duration.ofSeconds(3));
+
+        StepUnderTest step = StepUnderTest.of(set, memory);
+
+        assertThat(step.deeds()).contains(new Action.LeadClients("cache-2", 2));
+        assertThat(step.all(Action.Expect.class)).hasSize(2);
+        assertThat(step.all(Action.Pause.class)).isEmpty();
+    }
+
+    @Test
+    void a_target_that_comes_close_at_the_last_moment_has_time_to_catch_up_and_leaves_time_for_the_fencing() {
+        SetSketch set = pausing();
+        CoordinatorMemory memory = comesCloseAfter(set, Deadlines.SWITCHOVER.minusMillis(10));
+        assertThat(StepUnderTest.of(set, memory).all(Action.Pause.class)).hasSize(1);
+        set.node(0).paused = true;
+
+        passes(set, Duration.ofSeconds(2));
+        assertThat(StepUnderTest.of(set, memory).events()).isEmpty();
+
+        passes(set, Duration.ofSeconds(1));
+        assertThat(StepUnderTest.of(set, memory).events()).containsExactly(Reason.SWITCHOVER_FAILED);
+    }
+
     @Test
     void a_pause_that_is_asked_for_later_is_shorter() {
         SetSketch set = pausing();

@@ -18,7 +18,7 @@ final class DeadlinesTest {
 
     @Test
     void a_switchover_gives_the_writes_back_before_its_attempt_is_over() {
-        assertThat(Deadlines.SWITCHOVER).isLessThan(Deadlines.ATTEMPT);
+        assertThat(Deadlines.LATE_SWITCHOVER).isBetween(Deadlines.SWITCHOVER, Deadlines.ATTEMPT.minusSeconds(2));
         assertThat(Deadlines.SWITCHOVER_POLL).isLessThan(Deadlines.COMMAND);
     }
 
