@@ -22,6 +22,12 @@ public final class NodeSecret {
     /// 40 of 62 letters and digits: 238 bits, and nothing that a shell or a URL would take for more than a letter.
     private static final int PASSWORD_CHARS = 40;
 
+    /// A node does not start with a longer one in its file.
+    private static final int MOST_CHARS = 512;
+
+    /// What bytes that are no UTF-8 are read as.
+    private static final char UNREADABLE = '\uFFFD';
+
     private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
     private NodeSecret() {}
@@ -90,6 +96,17 @@ public final class NodeSecret {
             text = text.substring(0, text.length() - 1);
         }
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+
+    /// What is wanted in the place of a password that a node would take while it runs, and not at its next start; empty
+    /// where it is fit.
+    public static Optional<String> flaw(String password) {
+        if (password.indexOf(UNREADABLE) >= 0) {
+            return Optional.of("wanted text in UTF-8, got other bytes");
+        }
+        return password.length() > MOST_CHARS
+                ? Optional.of("wanted at most " + MOST_CHARS + " characters, got " + password.length())
+                : Optional.empty();
     }
 
     static String base64(String text) {

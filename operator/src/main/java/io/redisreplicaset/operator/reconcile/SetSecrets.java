@@ -166,7 +166,9 @@ final class SetSecrets implements ProfileStore {
             lacking.add("Secret " + reference.name() + " has no key " + reference.key()
                     + ": the nodes wait for their password");
         }
-        return password;
+        Optional<String> flaw = password.flatMap(NodeSecret::flaw);
+        flaw.ifPresent(why -> lacking.add("Secret " + reference.name() + "[" + reference.key() + "]: " + why));
+        return password.filter(_ -> flaw.isEmpty());
     }
 
     @Override

@@ -10,10 +10,15 @@ import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.desired.ConnectionSecret;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SetSecretsTest {
     private final RedisReplicaSet set = SpecYaml.set("cache", "{}");
@@ -41,6 +46,23 @@ final class SetSecretsTest {
         now = now.plusSeconds(5);
         assertThat(secrets.refresh(set)).isEmpty();
         assertThat(secrets.wish().passwords()).containsKey("default");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cache-auth, 255, 32", "cache-auth, 120, 513", "cache-internal, 255, 32", "cache-internal, 120, 513"})
+    void a_password_that_no_node_would_start_with_is_told_of_and_begins_no_rotation(String name, int octet, int count) {
+        SetSecrets secrets = ofANewOperator();
+        assertThat(secrets.refresh(set)).isEmpty();
+        byte[] unfit = new byte[count];
+        Arrays.fill(unfit, (byte) octet);
+        Objects.requireNonNull(stored.get(name))
+                .setData(Map.of("password", Base64.getEncoder().encodeToString(unfit)));
+        now = now.plusSeconds(60);
+
+        assertThat(secrets.refresh(set)).singleElement().asString().startsWith("Secret " + name + "[password]: wanted");
+        assertThat(secrets.wish().passwords().size()
+                        + secrets.wish().setPassword().stream().count())
+                .isOne();
     }
 
     @Test
