@@ -153,10 +153,7 @@ final class DumpCommands {
         Request request = in.request();
         int offset = request.offset(PAYLOAD);
         int length = request.length(PAYLOAD);
-        boolean isWhole = in.node().control().skipsChecksums()
-                ? ValuePayload.isOfKnownVersion(request.buffer(), offset, length)
-                : ValuePayload.isWhole(request.buffer(), offset, length);
-        if (!isWhole) {
+        if (!isWhole(in, request.buffer(), offset, length)) {
             throw new ErrorReply("ERR DUMP payload version or checksum are wrong");
         }
         in.node().stats().payloadsChecked++;
@@ -179,6 +176,15 @@ final class DumpCommands {
             throw new ErrorReply("ERR Bad data format");
         }
         return value;
+    }
+
+    private static boolean isWhole(Invocation in, byte[] bytes, int offset, int length) {
+        if (in.node().control().skipsChecksums()) {
+            return ValuePayload.isOfKnownVersion(bytes, offset, length);
+        }
+        return in.client().isUpstream()
+                ? ValuePayload.isWholeOfAnyRelease(bytes, offset, length)
+                : ValuePayload.isWhole(bytes, offset, length);
     }
 
     /// A client can't get larger ones in by other commands either. What the master has taken is not refused.

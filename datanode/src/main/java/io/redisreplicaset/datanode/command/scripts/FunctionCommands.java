@@ -218,7 +218,10 @@ public final class FunctionCommands {
             throw new ErrorReply("ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
         }
         byte[] payload = in.bytes(2);
-        if (!LibrariesPayload.isWhole(payload)) {
+        boolean isWhole = in.client().isUpstream()
+                ? LibrariesPayload.isWholeOfAnyRelease(payload)
+                : LibrariesPayload.isWhole(payload);
+        if (!isWhole) {
             throw new ErrorReply("ERR DUMP payload version or checksum are wrong");
         }
         if (!LibrariesPayload.isOfLibraries(payload)) {

@@ -35,6 +35,11 @@ public final class LibrariesPayload {
         return ValuePayload.isWhole(bytes, 0, bytes.length);
     }
 
+    /// See [ValuePayload#isWholeOfAnyRelease].
+    public static boolean isWholeOfAnyRelease(byte[] bytes) {
+        return ValuePayload.isWholeOfAnyRelease(bytes, 0, bytes.length);
+    }
+
     /// Whether a payload that is whole begins with a library, or has none: others are those of DUMP.
     public static boolean isOfLibraries(byte[] bytes) {
         return bytes.length == ValuePayload.FOOTER_BYTES || (bytes[0] & 0xff) == RdbOpcode.LIBRARY;

@@ -27,10 +27,11 @@ public final class RdbReader {
     /// Highest version of the format that Redis writes.
     public static final int MAX_REDIS_VERSION = 12;
 
+    static final int VALKEY_VERSION = 80;
+
     private static final String REDIS_MAGIC = "REDIS";
     private static final String VALKEY_MAGIC = "VALKEY";
     private static final int MAGIC_LENGTH = 9;
-    private static final int VALKEY_VERSION = 80;
     private static final int FIRST_VERSION_WITH_CHECKSUM = 5;
     private static final int MAX_DATABASES = 1 << 20;
     private static final int MILLIS_A_SECOND = 1000;
@@ -218,10 +219,7 @@ public final class RdbReader {
     }
 
     private RdbType typeOf(int opcode, long offset) throws RdbFormatException {
-        if (version == VALKEY_VERSION && opcode == RdbType.HASH_OF_VALKEY.number()) {
-            return RdbType.HASH_OF_VALKEY;
-        }
-        RdbType type = RdbType.of(opcode);
+        RdbType type = RdbType.of(opcode, version);
         if (type != null) {
             return type;
         }

@@ -63,8 +63,11 @@ enum RdbType {
         return typeName;
     }
 
-    /// The type of this number; null if no release is known to write it.
-    static @Nullable RdbType of(int number) {
+    /// The type of this number in that version of the format; null if no release is known to write it.
+    static @Nullable RdbType of(int number, int version) {
+        if (version == RdbReader.VALKEY_VERSION && number == HASH_OF_VALKEY.number) {
+            return HASH_OF_VALKEY;
+        }
         return number < BY_NUMBER.length ? BY_NUMBER[number] : null;
     }
 }

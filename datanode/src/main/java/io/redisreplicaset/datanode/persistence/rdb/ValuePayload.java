@@ -64,26 +64,42 @@ public final class ValuePayload {
     /// Whether these bytes are a payload as it was written, and by no later release than Redis 7.0, or than 8.0 where
     /// it is a hash of which fields expire.
     public static boolean isWhole(byte[] bytes, int offset, int length) {
-        if (!isOfKnownVersion(bytes, offset, length)) {
+        return isOfKnownVersion(bytes, offset, length) && hasItsChecksum(bytes, offset, length);
+    }
+
+    /// Whether these bytes are a payload as it was written, by any release whose snapshots are read here. That is asked
+    /// of what a master has taken already. A client's payload must also suit the replicas of this node.
+    public static boolean isWholeOfAnyRelease(byte[] bytes, int offset, int length) {
+        if (length < FOOTER_BYTES) {
             return false;
         }
+        int version = versionOf(bytes, offset, length);
+        return (version <= RdbReader.MAX_REDIS_VERSION || version == RdbReader.VALKEY_VERSION)
+                && hasItsChecksum(bytes, offset, length);
+    }
+
+    private static int versionOf(byte[] bytes, int offset, int length) {
+        int footer = offset + length - FOOTER_BYTES;
+        return (bytes[footer] & 0xff) | (bytes[footer + 1] & 0xff) << Byte.SIZE;
+    }
+
+    private static boolean hasItsChecksum(byte[] bytes, int offset, int length) {
         Crc64 checksum = new Crc64();
         checksum.update(bytes, offset, length - Long.BYTES);
         return checksum.value() == (long) LONG.get(bytes, offset + length - Long.BYTES);
     }
 
-    /// The same without a look at the checksum.
+    /// As [#isWhole], without a look at the checksum.
     public static boolean isOfKnownVersion(byte[] bytes, int offset, int length) {
         if (length < FOOTER_BYTES) {
             return false;
         }
-        int footer = offset + length - FOOTER_BYTES;
-        int version = (bytes[footer] & 0xff) | (bytes[footer + 1] & 0xff) << Byte.SIZE;
-        RdbType type = RdbType.of(bytes[offset] & 0xff);
+        int version = versionOf(bytes, offset, length);
+        RdbType type = RdbType.of(bytes[offset] & 0xff, version);
         return version <= RdbWriter.versionOf(type != null && type.hasFieldTimes());
     }
 
-    /// Tells a visitor of the value, which is of no key. Version and checksum are not looked at.
+    /// Tells a visitor of the value, which is of no key. Neither version nor checksum are checked.
     ///
     /// @param mostElementBytes neither a string nor an element may be longer
     /// @throws RdbFormatException this is no value that this node can hold; the visitor may have heard a part of it
@@ -93,10 +109,9 @@ public final class ValuePayload {
         if (end <= offset) {
             throw new RdbFormatException(0, "a type", "the end");
         }
-        RdbType type = RdbType.of(bytes[offset] & 0xff);
-        ValueDecoder decoder = type == null || (type.compareTo(NEWEST_TYPE) > 0 && !type.hasFieldTimes())
-                ? null
-                : ValueFormats.decoderOf(type, visitor);
+        int version = versionOf(bytes, offset, length);
+        RdbType type = RdbType.of(bytes[offset] & 0xff, version);
+        ValueDecoder decoder = type == null || isTooNew(type, version) ? null : ValueFormats.decoderOf(type, visitor);
         if (decoder == null) {
             throw new RdbFormatException(
                     0, "one of the " + ValueFormats.HELD_TYPES, RdbInput.hex(bytes[offset] & 0xff));
@@ -116,5 +131,9 @@ public final class ValuePayload {
                 throw new RdbFormatException(in.offset(), "the rest of a value", "the end");
             }
         }
+    }
+
+    private static boolean isTooNew(RdbType type, int version) {
+        return version <= RdbWriter.VERSION && type.compareTo(NEWEST_TYPE) > 0 && !type.hasFieldTimes();
     }
 }

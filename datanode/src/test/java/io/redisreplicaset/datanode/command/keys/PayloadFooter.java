@@ -11,8 +11,12 @@ final class PayloadFooter {
     private PayloadFooter() {}
 
     static byte[] behind(byte[] value) {
+        return behind(value, VERSION);
+    }
+
+    static byte[] behind(byte[] value, int version) {
         ByteBuffer payload = ByteBuffer.allocate(value.length + 10).order(ByteOrder.LITTLE_ENDIAN);
-        payload.put(value).putShort(VERSION);
+        payload.put(value).putShort((short) version);
         long checksum = 0;
         for (int i = 0; i < payload.position(); i++) {
             checksum ^= payload.get(i) & 0xff;
