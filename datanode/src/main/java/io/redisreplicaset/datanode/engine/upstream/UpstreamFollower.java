@@ -334,6 +334,7 @@ public final class UpstreamFollower {
                     AWAITING_PORT,
                     AWAITING_ADDRESS,
                     AWAITING_CAPABILITIES,
+                    AWAITING_VERSION,
                     AWAITING_SET,
                     AWAITING_JUDGEMENT,
                     AWAITING_VERDICT,

@@ -23,6 +23,9 @@ final class Handshake {
     static final Step.Failed CYCLE =
             new Step.Failed("MASTER replicates from this node, directly or by way of others: a cycle is not followed");
 
+    /// The latest release of Valkey that has changed the format of snapshots, as far as this node reads it.
+    private static final String VALKEY_RELEASE = "9.0.0";
+
     private final LinkActions actions;
     private Introduction introduction = new Introduction("", "", 0, "", Optional.empty(), false, List.of());
     private PsyncRequest wanted = new PsyncRequest.Everything();
@@ -30,6 +33,7 @@ final class Handshake {
     private boolean isLoggedIn;
     private boolean upstreamIsMember;
     private boolean isOldProtocol;
+    private boolean tellsVersion;
     private Optional<ReplicationId> promisedId = Optional.empty();
     private long promisedOffset = -1;
 
@@ -52,6 +56,16 @@ final class Handshake {
     void forgetUpstream() {
         upstreamIsMember = false;
         isOldProtocol = false;
+    }
+
+    /// Valkey 9 writes its old format for a replica that tells no version, and breaks off at the first field that
+    /// expires. The version is told only from then on: every Redis would count it as an error.
+    void copyBrokeOff() {
+        tellsVersion = true;
+    }
+
+    void upstreamIsNew() {
+        tellsVersion = false;
     }
 
     /// Says the first word on a new connection.
@@ -95,8 +109,9 @@ final class Handshake {
             }
             case AWAITING_CAPABILITIES -> {
                 noteRefusal("capa", text);
-                yield new Step.To(isLoggedIn ? LinkState.AWAITING_SET : askForStream());
+                yield new Step.To(isLoggedIn ? LinkState.AWAITING_SET : tellVersionOrAsk());
             }
+            case AWAITING_VERSION -> new Step.To(askForStream());
             case AWAITING_SET -> setAnswered(text);
             case AWAITING_VERDICT -> text.isEmpty() ? new Step.To(state) : verdict(text);
             case AWAITING_SNAPSHOT -> text.isEmpty() ? new Step.To(state) : snapshotAnnounced(text);
@@ -133,6 +148,14 @@ final class Handshake {
         }
         actions.add(new LinkAction.Send(introduction.toPlainServer()));
         return new Step.To(introduction.needsAuth() ? LinkState.AWAITING_AUTH : LinkState.AWAITING_PORT);
+    }
+
+    private LinkState tellVersionOrAsk() {
+        if (!tellsVersion) {
+            return askForStream();
+        }
+        actions.send(LinkCommand.of("REPLCONF", "version", VALKEY_RELEASE));
+        return LinkState.AWAITING_VERSION;
     }
 
     private void noteRefusal(String option, String text) {

@@ -14,6 +14,8 @@ public enum LinkState {
     AWAITING_PORT("handshake"),
     AWAITING_ADDRESS("handshake"),
     AWAITING_CAPABILITIES("handshake"),
+    /// An upstream that has broken a copy off was told which snapshots of Valkey this node reads.
+    AWAITING_VERSION("handshake"),
     /// The upstream has yet to answer a member's introduction.
     AWAITING_SET("handshake"),
     /// The set's membership has yet to say whether this upstream may be followed.

@@ -150,6 +150,7 @@ public final class UpstreamLink {
         upUntilNanos = NEVER;
         followedSinceNanos = nowNanos;
         retryDelayNanos = FIRST_RETRY_NANOS;
+        handshake.upstreamIsNew();
         failures.follows(host + ":" + port);
         actions.log("Connecting to MASTER " + host + ":" + port);
         open(nowNanos);
@@ -262,6 +263,9 @@ public final class UpstreamLink {
     }
 
     private void closed(LinkEvent closed, long nowNanos) {
+        if (state == LinkState.AWAITING_SNAPSHOT || state == LinkState.RECEIVING_SNAPSHOT) {
+            handshake.copyBrokeOff();
+        }
         switch (state) {
             case NONE, CONNECT -> {}
             case LOADING_SNAPSHOT -> lostWhileLoading = closed;
@@ -281,6 +285,7 @@ public final class UpstreamLink {
                     AWAITING_PORT,
                     AWAITING_ADDRESS,
                     AWAITING_CAPABILITIES,
+                    AWAITING_VERSION,
                     AWAITING_SET,
                     AWAITING_JUDGEMENT,
                     AWAITING_VERDICT,

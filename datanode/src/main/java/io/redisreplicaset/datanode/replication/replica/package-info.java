@@ -11,7 +11,7 @@
 ///      │                   │ [AUTH] REPLCONF listening-port [ip-address] capa [replicaset], in one go
 ///      │                   ▼                                                   │
 ///      │   AWAITING_AUTH ► _PORT ► _ADDRESS ► _CAPABILITIES ► _SET ► _JUDGEMENT│
-///      │                   │ PSYNC                                             │
+///      │                   │ [_VERSION, once a copy has broken off] PSYNC      │
 ///      │                   ▼              +CONTINUE                            │
 ///      │             AWAITING_VERDICT ───────────────────────────────► CONNECTED
 ///      │     +FULLRESYNC,  │                                                   ▲
