@@ -113,6 +113,10 @@ public final class ReplicationLineage {
 
     /// This node becomes the one that writes the history.
     public void promoted() {
+        if (isShared) {
+            // Else writes would not move the offset, and snapshots of different data would tell the same place.
+            stream.keep();
+        }
         history = history.promotedAt(offset(), freshId());
         isUpstreams = false;
         propagation.forgetDatabase();
@@ -168,7 +172,6 @@ public final class ReplicationLineage {
         isShared = true;
         if (isMaster) {
             promoted();
-            stream.keep();
         }
     }
 

@@ -79,6 +79,18 @@ final class ReplicationLineageTest {
     }
 
     @Test
+    void a_copy_that_is_promoted_before_its_link_was_up_counts_its_writes() {
+        lineage.loaded(new HistoryPlace(THEIRS, 1000, 0), false);
+        lineage.promoted();
+        Optional<HistoryPlace> before = lineage.place();
+
+        write(0);
+
+        assertThat(lineage.place()).isNotEqualTo(before);
+        assertThat(lineage.judge(new PsyncRequest.Continue(THEIRS, 1001))).isEqualTo(new PsyncVerdict.Resume(1001));
+    }
+
+    @Test
     void a_promoted_copy_goes_on_under_a_new_id_and_serves_its_siblings() {
         lineage.replacedBy(THEIRS, 1000, 0);
         lineage.promoted();
