@@ -35,11 +35,11 @@ final class InertDirectives {
         yesNo("use-exit-on-panic", false);
         yesNo("dynamic-hz", true);
         granted("io-threads-do-reads", null, false);
-        choice("cluster-enabled", "no", "no");
+        add("cluster-enabled", null, new ValueType.OnlyNo("this node has no cluster mode"), "no");
         choice("enable-module-command", "no", "yes", "no", "local");
         all.add(new Directive<>(
                 "always-show-logo", null, new ValueType.YesNo(), false, Directive.Change.START, false, false));
-        choice("syslog-enabled", "no", "no");
+        add("syslog-enabled", null, new ValueType.OnlyNo("this node has no syslog, use logfile"), "no");
         text("syslog-ident", "redis");
         text("syslog-facility", "local0");
         text("server_cpulist", "");

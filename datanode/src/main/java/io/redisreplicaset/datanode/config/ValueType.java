@@ -89,6 +89,24 @@ public interface ValueType<T> {
         }
     }
 
+    /// A switch of Redis's that is always off here.
+    ///
+    /// @param why is told to whoever turns it on
+    record OnlyNo(String why) implements ValueType<String> {
+        @Override
+        public String parse(List<String> given) throws ConfigException {
+            if (!given.getFirst().equalsIgnoreCase("no")) {
+                throw new ConfigException("wanted no: " + why);
+            }
+            return "no";
+        }
+
+        @Override
+        public String render(String value) {
+            return value;
+        }
+    }
+
     /// Any one word.
     record Text() implements ValueType<String> {
         @Override

@@ -65,6 +65,13 @@ final class SettingsBuilderTest {
     }
 
     @Test
+    void says_what_it_lacks_where_a_line_asks_for_it() {
+        assertThatThrownBy(() -> with("cluster-enabled yes")).hasMessageEndingWith("this node has no cluster mode");
+        assertThatThrownBy(() -> with("syslog-enabled yes")).hasMessageEndingWith("no syslog, use logfile");
+        assertThatThrownBy(() -> with("loadmodule /x.so")).hasMessageEndingWith("this node loads no modules");
+    }
+
+    @Test
     void does_not_show_a_password_that_is_wrong() {
         assertThatThrownBy(() -> with("requirepass secret word"))
                 .isInstanceOf(ConfigException.class)
