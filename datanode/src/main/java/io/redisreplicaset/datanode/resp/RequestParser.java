@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.resp;
 
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.text.QuotedWords;
+import java.util.Arrays;
 import java.util.List;
 
 /// Finds whole requests in the bytes that have arrived, without copying them.
@@ -10,7 +11,11 @@ import java.util.List;
 /// remembers how far it came (relative to the request's first byte), so that a request of a million arguments in small
 /// pieces is read once and not over and over.
 public final class RequestParser {
+    /// Room for so many arguments is kept from one request to the next of a burst.
     private static final int KEPT_ARGUMENTS = 1024;
+
+    /// The same between bursts. Each argument takes 16 bytes, on each of thousands of connections.
+    private static final int IDLE_ARGUMENTS = 16;
 
     private final Request request = new Request();
 
@@ -92,7 +97,13 @@ public final class RequestParser {
 
     /// Lets go of the request that was found last: no bound counts its memory. One that is partly read stays.
     public void forgetRequest() {
-        request.trim(isAuthenticated ? KEPT_ARGUMENTS : RespLimits.MAX_UNAUTHENTICATED_ARGUMENTS);
+        request.trim(IDLE_ARGUMENTS);
+        int needed = Math.max(IDLE_ARGUMENTS, parsedArguments());
+        // An unfinished request has doubled the arrays, and must not have them copied with every read.
+        if (relativeOffsets.length / 2 >= needed) {
+            relativeOffsets = Arrays.copyOf(relativeOffsets, needed);
+            relativeLengths = Arrays.copyOf(relativeLengths, needed);
+        }
     }
 
     private boolean parseArray(byte[] buffer, int from, int to) {
@@ -144,8 +155,8 @@ public final class RequestParser {
 
     private void addArgument(byte[] buffer, int from) {
         if (relativeCount == relativeOffsets.length) {
-            relativeOffsets = java.util.Arrays.copyOf(relativeOffsets, relativeCount * 2);
-            relativeLengths = java.util.Arrays.copyOf(relativeLengths, relativeCount * 2);
+            relativeOffsets = Arrays.copyOf(relativeOffsets, relativeCount * 2);
+            relativeLengths = Arrays.copyOf(relativeLengths, relativeCount * 2);
         }
         relativeOffsets[relativeCount] = position;
         relativeLengths[relativeCount++] = bulkLength;

@@ -1,0 +1,58 @@
+package io.redisreplicaset.datanode.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.datanode.server.NodeProcess;
+import io.redisreplicaset.datanode.server.NodeProcess.Wish;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A node with the heap of a pod of 256 MiB, and clients that take as much of it as they are let.
+final class CrowdedPodIT {
+    @TempDir
+    Path folder = Path.of("");
+
+    private final List<Wire> wires = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        wires.forEach(Wire::close);
+    }
+
+    private NodeProcess node(String... directives) throws IOException {
+        return NodeProcess.serving(Wish.in(folder, directives)
+                .withJvmOptions("-Xmx51m", "-Xmn8m", "-XX:MaxDirectMemorySize=51m", "-XX:+ExitOnOutOfMemoryError"));
+    }
+
+    private Wire connect(NodeProcess node) {
+        wires.add(node.wire());
+        return wires.getLast();
+    }
+
+    private void connect(NodeProcess node, int count, Consumer<Wire> eachDoes) {
+        for (int i = 0; i < count; i++) {
+            eachDoes.accept(connect(node));
+        }
+    }
+
+    private static String[] withNumbers(String command, int count) {
+        return Stream.concat(Stream.of(command), IntStream.range(0, count).mapToObj(Integer::toString))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void idle_connections_keep_nothing_of_their_requests_of_many_arguments() throws IOException {
+        String[] exists = withNumbers("EXISTS", 600);
+        try (NodeProcess node = node()) {
+            connect(node, 3500, client -> assertThat(client.say(exists)).isEqualTo("0"));
+        }
+    }
+}
