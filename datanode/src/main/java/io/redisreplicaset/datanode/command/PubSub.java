@@ -79,6 +79,7 @@ public final class PubSub {
             return false;
         }
         room.letGo(name);
+        client.subscriptions().oneHasEnded();
         all.computeIfPresent(name, (_, clients) -> {
             clients.remove(client);
             return clients.isEmpty() ? null : clients;

@@ -5,9 +5,13 @@ import java.util.Set;
 
 /// What one client is subscribed to, in the order in which it asked.
 public final class Subscriptions {
-    private final Set<KeyBytes> channels = new LinkedHashSet<>();
-    private final Set<KeyBytes> patterns = new LinkedHashSet<>();
-    private final Set<KeyBytes> shardChannels = new LinkedHashSet<>();
+    /// What the smallest table of a set holds.
+    private static final int FEW = 12;
+
+    private Set<KeyBytes> channels = new LinkedHashSet<>();
+    private Set<KeyBytes> patterns = new LinkedHashSet<>();
+    private Set<KeyBytes> shardChannels = new LinkedHashSet<>();
+    private int endedSinceRenewal;
 
     public Set<KeyBytes> channels() {
         return channels;
@@ -19,6 +23,17 @@ public final class Subscriptions {
 
     public Set<KeyBytes> shardChannels() {
         return shardChannels;
+    }
+
+    /// A subscription has ended. A set never gives its table up, and only what is subscribed to is counted against the
+    /// heap: so the sets are made anew when more have ended than are left.
+    void oneHasEnded() {
+        if (++endedSinceRenewal > Math.max(FEW, count())) {
+            endedSinceRenewal = 0;
+            channels = new LinkedHashSet<>(channels);
+            patterns = new LinkedHashSet<>(patterns);
+            shardChannels = new LinkedHashSet<>(shardChannels);
+        }
     }
 
     public int count() {

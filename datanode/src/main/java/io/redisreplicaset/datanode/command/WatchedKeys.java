@@ -34,7 +34,7 @@ public final class WatchedKeys {
         }
     }
 
-    private final List<Watch> keys = new ArrayList<>();
+    private List<Watch> keys = new ArrayList<>();
     private final boolean missesNothing;
     private boolean isTouched;
 
@@ -71,7 +71,8 @@ public final class WatchedKeys {
     }
 
     void clear() {
-        keys.clear();
+        // A list that is cleared keeps its array, which no bound counts any more.
+        keys = new ArrayList<>();
         isTouched = false;
     }
 }

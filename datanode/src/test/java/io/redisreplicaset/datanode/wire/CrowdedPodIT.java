@@ -43,6 +43,15 @@ final class CrowdedPodIT {
         }
     }
 
+    /// Takes all of the heap that requests which wait may have.
+    private Wire crowd(NodeProcess node) {
+        Wire holder = connect(node);
+        for (int i = 0; holder.say("WATCH", i + "x".repeat(100_000)).equals("OK"); i++) {
+            // until there is no room
+        }
+        return holder;
+    }
+
     private static String[] withNumbers(String command, int count) {
         return Stream.concat(Stream.of(command), IntStream.range(0, count).mapToObj(Integer::toString))
                 .toArray(String[]::new);
@@ -53,6 +62,22 @@ final class CrowdedPodIT {
         String[] exists = withNumbers("EXISTS", 600);
         try (NodeProcess node = node()) {
             connect(node, 3500, client -> assertThat(client.say(exists)).isEqualTo("0"));
+        }
+    }
+
+    @Test
+    void connections_keep_nothing_of_what_they_watched_or_listened_to() throws IOException {
+        String[] watch = withNumbers("WATCH", 15_000);
+        String[] subscribe = withNumbers("SUBSCRIBE", 13_000);
+        try (NodeProcess node = node()) {
+            connect(node, 250, client -> {
+                client.send("CLIENT", "REPLY", "OFF").send(watch).send(subscribe);
+                for (client.send("RESET"); !client.readText().equals("RESET"); ) {
+                    // Subscriptions are confirmed all the same.
+                }
+            });
+
+            crowd(node);
         }
     }
 }
