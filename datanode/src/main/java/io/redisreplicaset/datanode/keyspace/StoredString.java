@@ -2,9 +2,10 @@ package io.redisreplicaset.datanode.keyspace;
 
 import io.redisreplicaset.datanode.text.DecimalText;
 import io.redisreplicaset.datanode.value.Encoding;
+import io.redisreplicaset.datanode.value.StoredBytes;
 
 /// The string that a [StoredKey] has as its value.
-public final class StoredString {
+public final class StoredString implements StoredBytes {
     private final StoredKey key;
 
     StoredString(StoredKey key) {
@@ -22,23 +23,17 @@ public final class StoredString {
     }
 
     /// Length in bytes, for a number that of its text.
+    @Override
     public int length() {
         return isNumber() ? DecimalText.length(number()) : key.valueLength();
     }
 
-    /// Copies a part of the string.
+    @Override
     public void copyOut(int from, byte[] to, int offset, int count) {
         if (isNumber()) {
             System.arraycopy(DecimalText.bytes(number()), from, to, offset, count);
         } else {
             key.data().copyOut(key.valueAt() + from, to, offset, count);
         }
-    }
-
-    /// A copy of the whole string.
-    public byte[] bytes() {
-        byte[] bytes = new byte[length()];
-        copyOut(0, bytes, 0, bytes.length);
-        return bytes;
     }
 }

@@ -34,6 +34,16 @@ public class PackedReader {
         return data.getInt(start);
     }
 
+    /// What the row lies in.
+    public DataReader data() {
+        return data;
+    }
+
+    /// Where in the [#data] the row begins.
+    public long start() {
+        return start;
+    }
+
     public byte[] toListpack() {
         byte[] bytes = new byte[length()];
         data.copyOut(start, bytes, 0, bytes.length);
@@ -154,7 +164,8 @@ public class PackedReader {
                 : kind == PackedElement.LARGE_STRING ? 5 : 1;
     }
 
-    private int contentLength(int at) {
+    /// Bytes of a string, or those that a number has of its own.
+    public int contentLength(int at) {
         int kind = unsigned(at);
         if (kind < PackedElement.SMALL_STRING) {
             return 0;
@@ -178,13 +189,18 @@ public class PackedReader {
         };
     }
 
+    /// Where in the [#data] the bytes of an element begin that is no number.
+    public long stringAt(int at) {
+        return start + at + stringStart(at);
+    }
+
     /// An element as a client sees it.
     public byte[] bytes(int at) {
         if (isNumber(at)) {
             return Long.toString(number(at)).getBytes(StandardCharsets.US_ASCII);
         }
         byte[] bytes = new byte[contentLength(at)];
-        data.copyOut(start + at + stringStart(at), bytes, 0, bytes.length);
+        data.copyOut(stringAt(at), bytes, 0, bytes.length);
         return bytes;
     }
 

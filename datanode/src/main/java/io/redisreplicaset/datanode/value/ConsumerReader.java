@@ -24,6 +24,11 @@ public final class ConsumerReader {
         return NAMED.name(data, record);
     }
 
+    /// The [#name] without a copy of it.
+    public StoredBytes storedName() {
+        return NAMED.storedName(data, record);
+    }
+
     /// When it last asked for something, in Unix time.
     public long seenMillis() {
         return data.getLong(data.at(record));

@@ -116,6 +116,14 @@ final class ElementRecord implements KeyLayout {
         return bytes(data, valueAt(data, record), valueLength(data, record));
     }
 
+    static StoredBytes storedElement(DataReader data, long record) {
+        return new StoredBytes.InMemory(data, LAYOUT.keyAt(data, record), LAYOUT.keyLength(data, record));
+    }
+
+    static StoredBytes storedValue(DataReader data, long record) {
+        return new StoredBytes.InMemory(data, valueAt(data, record), valueLength(data, record));
+    }
+
     private static byte[] bytes(DataReader data, long at, int length) {
         byte[] bytes = new byte[length];
         data.copyOut(at, bytes, 0, length);

@@ -38,8 +38,16 @@ public abstract class ElementWalk {
 
     public abstract byte[] element();
 
+    /// The [#element] without a copy of it.
+    public abstract StoredBytes storedElement();
+
     /// The value of a field.
     public byte[] value() {
+        throw new IllegalStateException("only a hash has values");
+    }
+
+    /// The [#value] without a copy of it.
+    public StoredBytes storedValue() {
         throw new IllegalStateException("only a hash has values");
     }
 
@@ -84,8 +92,18 @@ public abstract class ElementWalk {
         }
 
         @Override
+        public StoredBytes storedElement() {
+            return StoredBytes.of(row, at);
+        }
+
+        @Override
         public byte[] value() {
             return row.bytes(row.next(at));
+        }
+
+        @Override
+        public StoredBytes storedValue() {
+            return StoredBytes.of(row, row.next(at));
         }
 
         @Override
@@ -131,6 +149,11 @@ public abstract class ElementWalk {
         public byte[] element() {
             return row.bytes(at);
         }
+
+        @Override
+        public StoredBytes storedElement() {
+            return StoredBytes.of(row, at);
+        }
     }
 
     private static final class Numbers extends ElementWalk {
@@ -156,6 +179,11 @@ public abstract class ElementWalk {
         @Override
         public byte[] element() {
             return DecimalText.bytes(NumberRow.at(data, row, place));
+        }
+
+        @Override
+        public StoredBytes storedElement() {
+            return new StoredBytes.OnHeap(element());
         }
     }
 
@@ -187,8 +215,18 @@ public abstract class ElementWalk {
         }
 
         @Override
+        public StoredBytes storedElement() {
+            return ElementRecord.storedElement(data, record);
+        }
+
+        @Override
         public byte[] value() {
             return ElementRecord.value(data, record);
+        }
+
+        @Override
+        public StoredBytes storedValue() {
+            return ElementRecord.storedValue(data, record);
         }
 
         @Override

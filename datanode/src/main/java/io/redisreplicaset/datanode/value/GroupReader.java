@@ -30,6 +30,11 @@ public class GroupReader {
         return NAMED.name(data, record);
     }
 
+    /// The [#name] without a copy of it.
+    public StoredBytes storedName() {
+        return NAMED.storedName(data, record);
+    }
+
     /// The last entry that a consumer got as a new one.
     public StreamId lastId() {
         return StreamId.read(data, data.at(record));

@@ -10,10 +10,12 @@ import java.util.Arrays;
 /// @param offset where an int with the name's length stands, and then the name
 record Named(int offset) {
     byte[] name(DataReader data, int record) {
+        return storedName(data, record).bytes();
+    }
+
+    StoredBytes storedName(DataReader data, int record) {
         long at = data.at(record) + offset;
-        byte[] name = new byte[data.getInt(at)];
-        data.copyOut(at + Integer.BYTES, name, 0, name.length);
-        return name;
+        return new StoredBytes.InMemory(data, at + Integer.BYTES, data.getInt(at));
     }
 
     /// Makes a record whose first part is 0.

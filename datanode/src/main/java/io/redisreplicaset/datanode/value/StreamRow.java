@@ -53,6 +53,11 @@ public final class StreamRow {
         return row.toListpack();
     }
 
+    /// The same without a copy of them.
+    public StoredBytes storedListpack() {
+        return new StoredBytes.InMemory(row.data(), row.start(), row.length());
+    }
+
     long living() {
         return row.number(row.first());
     }

@@ -6,6 +6,7 @@
 /// | [ListValue], [SetValue], [HashValue], [SortedSetValue], [StreamValue] | the types |
 /// | [Compound] | what they have in common: growing out of a row, copying, freeing and moving in slices |
 /// | [ElementWalk] | all elements of a value, now or in a snapshot: for dumps, copies and digests |
+/// | [StoredBytes] | an element or a string where it lies, to be read in parts |
 /// | [Encoding] | how a value is kept, and what clients are told of it |
 /// | [PackingLimits] | up to where a value is packed |
 /// | [Place] | a place in the order of a sorted set |

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -78,6 +79,46 @@ final class CrowdedPodIT {
             });
 
             crowd(node);
+        }
+    }
+
+    /// Each as long as a request may bring, and of letters that are hardly packed.
+    private static void addLongElements(Wire client) {
+        String element = new Random(1)
+                .ints(6_000_000, '!', '~')
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+        String shorter = element.substring(1_000_000);
+        String[][] writes = {
+            {"RPUSH", "list", "1", shorter, "a"},
+            {"RPUSH", "list", element},
+            {"SADD", "set", element, "a"},
+            {"ZADD", "sorted", "1.5", element, "2", "a"},
+            {"HSET", "hash", "a", element, "b", "1"},
+            {"HSET", "expiring", element.substring(3_000_000), element.substring(3_000_001), "b", "1"},
+            {"HEXPIRE", "expiring", "10000", "FIELDS", "1", "b"},
+            {"XADD", "stream", "1-1", "field", element},
+            {"XGROUP", "CREATE", "stream", element.substring(5_000_000), "0"},
+            {"XGROUP", "CREATECONSUMER", "stream", element.substring(5_000_000), element.substring(5_000_000)}
+        };
+        for (String[] write : writes) {
+            assertThat(client.say(write)).doesNotStartWith("-");
+        }
+    }
+
+    @Test
+    void elements_of_megabytes_are_saved_while_requests_take_half_of_the_heap() throws IOException {
+        try (NodeProcess node = node()) {
+            Wire client = connect(node);
+            addLongElements(client);
+            String digest = node.digest();
+            Wire holder = crowd(node);
+
+            assertThat(client.say("SAVE")).isEqualTo("OK");
+
+            holder.say("UNWATCH");
+            assertThat(client.say("DEBUG", "RELOAD", "NOSAVE")).isEqualTo("OK");
+            assertThat(node.digest()).isEqualTo(digest);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.persistence.rdb;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
 import io.redisreplicaset.datanode.text.FloatText;
 import io.redisreplicaset.datanode.value.ElementWalk;
+import io.redisreplicaset.datanode.value.StoredBytes;
 import org.jspecify.annotations.Nullable;
 
 /// Values of many elements in their plain form: how many there are, and one after the other. It is the form that is
@@ -19,26 +20,31 @@ final class ElementsFormat {
     /// @return what is left to be written; null for nothing
     static @Nullable ValueRest write(ElementWalk elements, RdbType type, RdbOutput out) {
         out.length(elements.size());
-        ValueRest rest = (to, maxBytes) -> write(elements, type, to, maxBytes);
-        return rest.write(out, RdbOutput.MAX_PIECE_BYTES) ? null : rest;
+        return new Rest(elements, type).begin(out);
     }
 
-    private static boolean write(ElementWalk elements, RdbType type, RdbOutput out, int maxBytes) {
-        int from = out.size();
-        while (out.size() - from < maxBytes) {
-            if (!elements.next()) {
-                return true;
-            }
-            byte[] element = elements.element();
-            out.string(element, 0, element.length);
-            if (type == RdbType.HASH) {
-                byte[] value = elements.value();
-                out.string(value, 0, value.length);
-            } else if (type == RdbType.ZSET_2) {
-                out.fixed8(Double.doubleToRawLongBits(elements.score()));
-            }
+    private static final class Rest extends CompoundRest {
+        private final ElementWalk elements;
+        private final RdbType type;
+
+        Rest(ElementWalk elements, RdbType type) {
+            this.elements = elements;
+            this.type = type;
         }
-        return false;
+
+        @Override
+        boolean writeNext(RdbOutput out) {
+            if (!elements.next()) {
+                return false;
+            }
+            StoredBytes element = elements.storedElement();
+            switch (type) {
+                case HASH -> string(element, out, to -> string(elements.storedValue(), to));
+                case ZSET_2 -> string(element, out, to -> to.fixed8(Double.doubleToRawLongBits(elements.score())));
+                default -> string(element, out);
+            }
+            return true;
+        }
     }
 
     static final class Decoder extends CountedDecoder {

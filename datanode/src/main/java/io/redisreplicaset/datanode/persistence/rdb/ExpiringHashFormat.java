@@ -28,24 +28,28 @@ final class ExpiringHashFormat {
         long first = key.firstFieldTime();
         out.fixed8(first);
         out.length(fields.size());
-        ValueRest rest = (to, maxBytes) -> write(fields, first, to, maxBytes);
-        return rest.write(out, RdbOutput.MAX_PIECE_BYTES) ? null : rest;
+        return new Rest(fields, first).begin(out);
     }
 
-    private static boolean write(ElementWalk fields, long first, RdbOutput out, int maxBytes) {
-        int from = out.size();
-        while (out.size() - from < maxBytes) {
+    private static final class Rest extends CompoundRest {
+        private final ElementWalk fields;
+        private final long first;
+
+        Rest(ElementWalk fields, long first) {
+            this.fields = fields;
+            this.first = first;
+        }
+
+        @Override
+        boolean writeNext(RdbOutput out) {
             if (!fields.next()) {
-                return true;
+                return false;
             }
             long time = fields.time();
             out.length(time == HashValue.STAYS ? 0 : time - first + 1);
-            byte[] field = fields.element();
-            out.string(field, 0, field.length);
-            byte[] value = fields.value();
-            out.string(value, 0, value.length);
+            string(fields.storedElement(), out, to -> string(fields.storedValue(), to));
+            return true;
         }
-        return false;
     }
 
     /// Tells the time of the last field, if it has one.

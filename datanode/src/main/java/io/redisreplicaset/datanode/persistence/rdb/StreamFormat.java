@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///     groups, ( name, last id, entries read, pending entries, ( id, time, deliveries )…
 ///               consumers, ( name, time, pending entries, id… )… )…
 /// ```
-final class StreamFormat implements ValueRest {
+final class StreamFormat extends CompoundRest {
     private final StreamReader stream;
     private final Iterator<StreamRow> rows;
     private final Iterator<GroupReader> groups;
@@ -39,23 +39,11 @@ final class StreamFormat implements ValueRest {
     /// @return what is left to be written; null for nothing
     static @Nullable ValueRest write(StreamReader stream, RdbOutput out) {
         out.length(stream.rowCount());
-        StreamFormat rest = new StreamFormat(stream);
-        return rest.write(out, RdbOutput.MAX_PIECE_BYTES) ? null : rest;
+        return new StreamFormat(stream).begin(out);
     }
 
     @Override
-    public boolean write(RdbOutput out, int maxBytes) {
-        int from = out.size();
-        while (out.size() - from < maxBytes) {
-            if (!writeNext(out)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /// @return false where there is nothing left
-    private boolean writeNext(RdbOutput out) {
+    boolean writeNext(RdbOutput out) {
         if (rows.hasNext()) {
             row(rows.next(), out);
         } else if (!hasPast) {
@@ -72,11 +60,7 @@ final class StreamFormat implements ValueRest {
         } else if (owned.hasNext()) {
             raw(owned.next().id(), out);
         } else if (consumers.hasNext()) {
-            ConsumerReader consumer = consumers.next();
-            string(consumer.name(), out);
-            out.fixed8(consumer.seenMillis());
-            out.length(consumer.pendingCount());
-            owned = consumer.pending();
+            consumer(consumers.next(), out);
         } else if (groups.hasNext()) {
             group(groups.next(), out);
         } else {
@@ -85,15 +69,14 @@ final class StreamFormat implements ValueRest {
         return true;
     }
 
-    private static void row(StreamRow row, RdbOutput out) {
+    private void row(StreamRow row, RdbOutput out) {
         StreamId base = row.base();
-        string(
-                ByteBuffer.allocate(16)
-                        .putLong(base.millis())
-                        .putLong(base.sequence())
-                        .array(),
-                out);
-        string(row.toListpack(), out);
+        byte[] id = ByteBuffer.allocate(16)
+                .putLong(base.millis())
+                .putLong(base.sequence())
+                .array();
+        out.string(id, 0, id.length);
+        string(row.storedListpack(), out);
     }
 
     private void past(RdbOutput out) {
@@ -107,16 +90,21 @@ final class StreamFormat implements ValueRest {
     }
 
     private void group(GroupReader group, RdbOutput out) {
-        string(group.name(), out);
-        id(group.lastId(), out);
-        out.length(group.read());
-        out.length(group.pendingCount());
         pending = group.pending();
         withoutConsumers = group;
+        string(group.storedName(), out, to -> {
+            id(group.lastId(), to);
+            to.length(group.read());
+            to.length(group.pendingCount());
+        });
     }
 
-    private static void string(byte[] bytes, RdbOutput out) {
-        out.string(bytes, 0, bytes.length);
+    private void consumer(ConsumerReader consumer, RdbOutput out) {
+        owned = consumer.pending();
+        string(consumer.storedName(), out, to -> {
+            to.fixed8(consumer.seenMillis());
+            to.length(consumer.pendingCount());
+        });
     }
 
     private static void id(StreamId id, RdbOutput out) {

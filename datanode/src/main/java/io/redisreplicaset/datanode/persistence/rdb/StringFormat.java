@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.persistence.rdb;
 
 import io.redisreplicaset.datanode.keyspace.StoredString;
 import io.redisreplicaset.datanode.persistence.rdb.RdbInput.Token;
+import io.redisreplicaset.datanode.value.StoredBytes;
 import org.jspecify.annotations.Nullable;
 
 /// Strings: one token.
@@ -9,28 +10,34 @@ final class StringFormat {
     private StringFormat() {}
 
     static @Nullable ValueRest write(StoredString value, RdbOutput out) {
-        int length = value.length();
         if (value.isNumber()) {
             out.whole(value.number());
-        } else if (length > RdbOutput.MAX_PIECE_BYTES) {
+            return null;
+        }
+        return writeBytes(value, out);
+    }
+
+    /// @return what is left to be written; null for nothing
+    static @Nullable ValueRest writeBytes(StoredBytes value, RdbOutput out) {
+        int length = value.length();
+        if (length > RdbOutput.MAX_PIECE_BYTES) {
             out.length(length);
             return new Rest(value, length);
-        } else {
-            byte[] copied = out.scratch(length);
-            value.copyOut(0, copied, 0, length);
-            out.string(copied, 0, length);
         }
+        byte[] copied = out.scratch(length);
+        value.copyOut(0, copied, 0, length);
+        out.string(copied, 0, length);
         return null;
     }
 
     /// The content of a long string. It is not packed: that can't be done in pieces, and at once it takes too
     /// long.
     private static final class Rest implements ValueRest {
-        private final StoredString value;
+        private final StoredBytes value;
         private final int length;
         private int written;
 
-        Rest(StoredString value, int length) {
+        Rest(StoredBytes value, int length) {
             this.value = value;
             this.length = length;
         }

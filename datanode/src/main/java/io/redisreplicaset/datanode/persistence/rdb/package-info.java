@@ -45,6 +45,7 @@
 /// |---|---|
 /// | `ValueFormats` | which class reads and writes which kind of value |
 /// | `ValueDecoder`, `CountedDecoder` | what all that read have in common; those that begin with a number of elements |
+/// | `CompoundRest` | what all that write many elements have in common: long ones go in pieces |
 /// | [FilledValue], [FilledStream] | a value that is being read; a stream that is |
 /// | `StringFormat`, `ElementsFormat` | strings; values of many elements, one after the other |
 /// | `QuicklistFormat`, `ExpiringHashFormat` | lists in many rows; hashes of which fields expire |

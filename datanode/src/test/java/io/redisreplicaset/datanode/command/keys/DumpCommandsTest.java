@@ -115,8 +115,11 @@ final class DumpCommandsTest {
 
     @Test
     void refuses_a_few_bytes_that_unpack_to_a_larger_element_than_a_client_may_send() {
-        client.send("RPUSH", "k", "x".repeat(2 << 20));
-        byte[] payload = dump("k");
+        // A list of one packed element: an x, and 8,000 times a copy of 264 more.
+        String lengths = "80%08x80%08x".formatted(2 + 3 * 8000, 1 + 264 * 8000);
+        String list = "0101c3" + lengths + "0078" + "e0ff00".repeat(8000);
+        byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(list));
+        assertThat(restore("k", payload)).isEqualTo("+OK");
         client.send("CONFIG SET proto-max-bulk-len 1mb");
 
         assertThat(restore("copy", payload)).isEqualTo("-ERR Bad data format");
