@@ -134,7 +134,8 @@ public final class Client {
         return name;
     }
 
-    public void name(String value) {
+    /// For [ClientRegistry], which counts the heap that this name and those of the library take.
+    void name(String value) {
         name = value;
     }
 
@@ -142,7 +143,7 @@ public final class Client {
         return libraryName;
     }
 
-    public void libraryName(String value) {
+    void libraryName(String value) {
         libraryName = value;
     }
 
@@ -150,7 +151,7 @@ public final class Client {
         return libraryVersion;
     }
 
-    public void libraryVersion(String value) {
+    void libraryVersion(String value) {
         libraryVersion = value;
     }
 

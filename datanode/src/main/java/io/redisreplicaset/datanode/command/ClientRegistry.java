@@ -25,7 +25,32 @@ public final class ClientRegistry {
     }
 
     public void remove(Client client) {
+        recount(client, client.name(), "");
+        recount(client, client.libraryName(), "");
+        recount(client, client.libraryVersion(), "");
         byId.remove(client.id());
+    }
+
+    /// @throws ErrorReply there is no room for so long a name. The same holds for the library and its version
+    public void name(Client client, String name) {
+        recount(client, client.name(), name);
+        client.name(name);
+    }
+
+    public void libraryName(Client client, String name) {
+        recount(client, client.libraryName(), name);
+        client.libraryName(name);
+    }
+
+    public void libraryVersion(Client client, String version) {
+        recount(client, client.libraryVersion(), version);
+        client.libraryVersion(version);
+    }
+
+    private void recount(Client client, String before, String after) {
+        if (byId.containsKey(client.id())) {
+            requestRoom.rename(before, after);
+        }
     }
 
     public @Nullable Client find(long id) {

@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.resp.Request;
 import java.util.List;
 
 /// The heap that requests take which have not arrived whole, or wait in a transaction or for the end of a pause,
-/// and the names that clients watch or listen to: those of all clients together. Without a bound a few clients that
-/// send large values could end the node.
+/// and the names that clients watch, listen to or go by: those of all clients together. Without a bound a few clients
+/// that send large values could end the node.
 public final class RequestRoom {
     /// What a request takes beside its arguments, and each argument.
     private static final int REQUEST_BYTES = 256;
@@ -14,6 +14,9 @@ public final class RequestRoom {
 
     private static final int SMALL_PART = 8;
     private static final int LOGIN_BYTES = 512;
+
+    /// So much of a client's own name is a part of what every connection takes: a usual name is never refused.
+    private static final int FREE_NAME_CHARACTERS = 64;
 
     private final long mostBytes;
     private long takenBytes;
@@ -77,6 +80,18 @@ public final class RequestRoom {
         takenBytes -= sizeOf(name);
     }
 
+    /// A client goes by another name.
+    ///
+    /// @throws ErrorReply the name is longer than before, and too much is kept already
+    void rename(String before, String after) {
+        long more = sizeOf(after) - sizeOf(before);
+        if (more > 0) {
+            take(more);
+        } else {
+            takenBytes += more;
+        }
+    }
+
     /// A request for another server waits to be sent, or to be answered.
     ///
     /// @throws ErrorReply too much is kept already
@@ -93,6 +108,10 @@ public final class RequestRoom {
             throw new ErrorReply("OOM requests that wait take all the memory that there is for them");
         }
         takenBytes += bytes;
+    }
+
+    private static long sizeOf(String clientName) {
+        return Math.max(0, clientName.length() - FREE_NAME_CHARACTERS);
     }
 
     private static long sizeOf(KeyBytes name) {

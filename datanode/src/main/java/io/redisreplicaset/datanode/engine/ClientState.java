@@ -137,9 +137,9 @@ final class ClientState {
             case "user" -> client.loggedIn(user(RuleText.of(line.bytes(1))));
             case "db" -> client.database((int) number(line, 0, node.keyspace().databaseCount() - 1L));
             case "protocol" -> client.protocol((int) number(line, 2, 3));
-            case "name" -> client.name(line.text(1));
-            case "lib-name" -> client.libraryName(line.text(1));
-            case "lib-ver" -> client.libraryVersion(line.text(1));
+            case "name" -> node.clients().name(client, line.text(1));
+            case "lib-name" -> node.clients().libraryName(client, line.text(1));
+            case "lib-ver" -> node.clients().libraryVersion(client, line.text(1));
             case "reply" -> client.replyMode(replyMode(line.text(1)));
             case "no-evict" -> client.noEvict(number(line, 0, 1) == 1);
             case "no-touch" -> client.noTouch(number(line, 0, 1) == 1);

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.redisreplicaset.datanode.server.NodeProcess;
 import io.redisreplicaset.datanode.server.NodeProcess.Wish;
@@ -119,6 +120,25 @@ final class CrowdedPodIT {
             holder.say("UNWATCH");
             assertThat(client.say("DEBUG", "RELOAD", "NOSAVE")).isEqualTo("OK");
             assertThat(node.digest()).isEqualTo(digest);
+        }
+    }
+
+    @Test
+    void long_names_of_clients_are_refused_before_they_fill_the_heap() throws IOException {
+        String name = "n".repeat(1024);
+        try (NodeProcess node = node()) {
+            crowd(node);
+            connect(node, 4000, client -> {
+                client.say("CLIENT", "SETNAME", name);
+                client.say("CLIENT", "SETINFO", "LIB-NAME", name);
+                client.say("CLIENT", "SETINFO", "LIB-VER", name);
+            });
+
+            Wire last = connect(node);
+            assertThat(last.say("CLIENT", "SETNAME", name)).startsWith("-OOM");
+            assertThat(last.say("CLIENT", "SETNAME", "a-name-as-clients-have-it")).isEqualTo("OK");
+            wires.get(1).close();
+            await().until(() -> last.say("CLIENT", "SETNAME", name).equals("OK"));
         }
     }
 }

@@ -186,7 +186,7 @@ final class ClientCommands {
     }
 
     private static void setName(Invocation in) {
-        in.client().name(checkedName(in.text(2), "Client names"));
+        in.node().clients().name(in.client(), checkedName(in.text(2), "Client names"));
         in.reply().ok();
     }
 
@@ -205,9 +205,9 @@ final class ClientCommands {
 
     private static void setInfo(Invocation in) {
         if (in.is(2, "lib-name")) {
-            in.client().libraryName(checkedName(in.text(3), "lib-name"));
+            in.node().clients().libraryName(in.client(), checkedName(in.text(3), "lib-name"));
         } else if (in.is(2, "lib-ver")) {
-            in.client().libraryVersion(checkedName(in.text(3), "lib-ver"));
+            in.node().clients().libraryVersion(in.client(), checkedName(in.text(3), "lib-ver"));
         } else {
             throw new ErrorReply("ERR Unrecognized option '" + in.text(2) + "'");
         }

@@ -178,7 +178,7 @@ public final class ConnectionCommands {
                             + " <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time");
         }
         if (name != null) {
-            in.client().name(name);
+            in.node().clients().name(in.client(), name);
         }
         in.client().protocol(protocol);
         replyHello(in, protocol);
@@ -221,7 +221,7 @@ public final class ConnectionCommands {
         client.noTouch(false);
         client.database(0);
         client.protocol(2);
-        client.name("");
+        in.node().clients().name(client, "");
         client.replyMode(Client.ReplyMode.ON);
         in.node().access().greet(client);
         in.reply().protocol(2);
