@@ -263,6 +263,20 @@ public final class RespWriter {
         endLine();
     }
 
+    /// The same for a [#verbatim] text.
+    public void verbatimBehind(int mark, String kind) {
+        if (protocol != 3) {
+            bulkBehind(mark);
+            return;
+        }
+        int end = length;
+        header('=', end - mark + 4L);
+        raw(Ascii.bytes(kind + ":"));
+        putBefore(mark, end);
+        ensure(2);
+        endLine();
+    }
+
     /// Moves what was written behind `end` to `mark`.
     private void putBefore(int mark, int end) {
         byte[] header = Arrays.copyOfRange(buffer, end, length);

@@ -29,6 +29,25 @@ final class RespWriterTest {
     }
 
     @Test
+    void a_verbatim_text_is_the_same_where_its_length_is_known_last() {
+        for (int protocol = 2; protocol <= 3; protocol++) {
+            RespWriter atOnce = new RespWriter();
+            atOnce.protocol(protocol);
+            atOnce.ok();
+            atOnce.verbatim("txt", "ab");
+            RespWriter behind = new RespWriter();
+            behind.protocol(protocol);
+            behind.ok();
+            int mark = behind.length();
+            behind.raw(new byte[] {'a', 'b'});
+
+            behind.verbatimBehind(mark, "txt");
+
+            assertThat(behind.toBytes()).isEqualTo(atOnce.toBytes());
+        }
+    }
+
+    @Test
     void writes_text() {
         hasOneForm("+PONG\r\n", writer -> writer.simple("PONG"));
         hasOneForm("+OK\r\n", RespWriter::ok);

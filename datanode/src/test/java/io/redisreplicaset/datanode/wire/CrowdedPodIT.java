@@ -141,4 +141,19 @@ final class CrowdedPodIT {
             await().until(() -> last.say("CLIENT", "SETNAME", name).equals("OK"));
         }
     }
+
+    @Test
+    void a_list_of_clients_that_is_too_long_is_refused() throws IOException {
+        String name = "n".repeat(1024);
+        try (NodeProcess node = node()) {
+            connect(node, 4000, client -> {
+                client.say("CLIENT", "SETNAME", name);
+                client.say("CLIENT", "SETINFO", "LIB-NAME", name);
+                client.say("CLIENT", "SETINFO", "LIB-VER", name);
+            });
+            crowd(node);
+
+            assertThat(connect(node).say("CLIENT", "LIST")).startsWith("-ERR the reply is too large");
+        }
+    }
 }

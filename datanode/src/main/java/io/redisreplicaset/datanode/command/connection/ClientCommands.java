@@ -18,6 +18,7 @@ import io.redisreplicaset.datanode.command.HelpText;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Tracking;
 import io.redisreplicaset.datanode.text.Ascii;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -227,13 +228,14 @@ final class ClientCommands {
         } else if (in.count() != 2) {
             throw ErrorReply.syntax();
         }
-        StringBuilder lines = new StringBuilder();
+        // Line by line: only the reply has a bound, and thousands of lines are megabytes.
+        int mark = in.reply().length();
         for (Client client : in.node().clients().all()) {
             if (wanted.test(client)) {
-                lines.append(line(in, client)).append('\n');
+                in.reply().raw((line(in, client) + '\n').getBytes(StandardCharsets.UTF_8));
             }
         }
-        in.reply().verbatim("txt", lines.toString());
+        in.reply().verbatimBehind(mark, "txt");
     }
 
     private static String line(Invocation in, Client client) {
