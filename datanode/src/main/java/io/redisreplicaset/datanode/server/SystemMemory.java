@@ -24,6 +24,9 @@ final class SystemMemory implements EnginePart {
     /// tolerated, and the free room that a command must find before it runs.
     private static final long ARENA_SPARE_BYTES = 32L << 20;
 
+    /// The heap that an idle connection takes, with short names.
+    private static final long PLAIN_CLIENT_BYTES = 2560;
+
     private static final long TLS_CLIENT_BYTES = 10 * 1024;
 
     /// In less, the smallest heap, the smallest buffers and the JVM leave nothing for data.
@@ -75,15 +78,32 @@ final class SystemMemory implements EnginePart {
     static void fitClients(Settings settings, NodeLog log) {
         long most = mostClients(settings);
         if (settings.whole(Directives.MAX_CLIENTS) > most) {
-            log.notice("maxclients is " + most + ": more connections with TLS need more heap (-Xmx)");
+            log.notice("maxclients is " + most + ": more " + connections(settings) + " need more heap (-Xmx)");
             settings.set(Directives.MAX_CLIENTS, most);
         }
     }
 
-    /// A connection with TLS takes five times the heap of a plain one: all of them together may take a quarter.
-    static long mostClients(Settings settings) {
-        boolean takesTls = settings.whole(Directives.TLS_PORT) != 0 || SetTls.of(settings) != SetTls.NO;
-        return takesTls ? Runtime.getRuntime().maxMemory() / 4 / TLS_CLIENT_BYTES : Long.MAX_VALUE;
+    /// @throws ConfigException `maxclients` is more than the heap holds
+    static void requireHeapForClients(Settings settings) throws ConfigException {
+        long most = mostClients(settings);
+        long wanted = settings.whole(Directives.MAX_CLIENTS);
+        if (wanted > most) {
+            throw new ConfigException(
+                    "the heap holds at most " + most + " " + connections(settings) + ", got " + wanted);
+        }
+    }
+
+    /// All connections together may take a quarter of the heap.
+    private static long mostClients(Settings settings) {
+        return Runtime.getRuntime().maxMemory() / 4 / (takesTls(settings) ? TLS_CLIENT_BYTES : PLAIN_CLIENT_BYTES);
+    }
+
+    private static String connections(Settings settings) {
+        return takesTls(settings) ? "connections with TLS" : "connections";
+    }
+
+    private static boolean takesTls(Settings settings) {
+        return settings.whole(Directives.TLS_PORT) != 0 || SetTls.of(settings) != SetTls.NO;
     }
 
     /// A node that starts in too little memory would be killed for it later, when it holds data.

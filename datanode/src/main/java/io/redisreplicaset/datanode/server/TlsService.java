@@ -53,13 +53,7 @@ final class TlsService implements InfoSource {
             listeners.follow(core.settings(), "Unable to listen on this port. Check server logs.");
             SystemMemory.fitClients(core.settings(), core.log());
         });
-        config.onChange(Directives.MAX_CLIENTS, () -> {
-            long most = SystemMemory.mostClients(core.settings());
-            long wanted = core.settings().whole(Directives.MAX_CLIENTS);
-            if (wanted > most) {
-                throw new ConfigException("the heap holds at most " + most + " connections with TLS, got " + wanted);
-            }
-        });
+        config.onChange(Directives.MAX_CLIENTS, () -> SystemMemory.requireHeapForClients(core.settings()));
     }
 
     private void reload() throws ConfigException {

@@ -156,4 +156,16 @@ final class CrowdedPodIT {
             assertThat(connect(node).say("CLIENT", "LIST")).startsWith("-ERR the reply is too large");
         }
     }
+
+    @Test
+    void as_many_connections_as_are_let_in_fit_beside_the_requests_that_wait() throws IOException {
+        try (NodeProcess node = node()) {
+            int most = Integer.parseInt(node.info("maxclients"));
+            Wire holder = crowd(node);
+
+            connect(node, most - 10, client -> client.say("CLIENT", "SETNAME", "n".repeat(64)));
+
+            assertThat(holder.say("CONFIG", "SET", "maxclients", "10000")).endsWith("connections, got 10000");
+        }
+    }
 }
