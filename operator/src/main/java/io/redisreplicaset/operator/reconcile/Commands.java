@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,20 +51,21 @@ final class Commands {
         }
     }
 
-    /// Takes away what cannot be carried out at all, before anybody tries.
+    /// Takes away what cannot be carried out at all; the coordinator does not see it in any case. Any thread may ask.
     ///
-    /// @return whether there was such a thing: the set is read again then
-    boolean refuse(RedisReplicaSet set) {
-        List<Problem> problems = IntentReader.problems(set);
-        for (Problem problem : problems) {
+    /// @return a sentence for each annotation that the API server would not let go
+    List<String> refuse(RedisReplicaSet set) {
+        List<String> refusals = new ArrayList<>();
+        for (Problem problem : IntentReader.problems(set)) {
             boolean isSwitchover = problem.field().contains(IntentReader.SWITCHOVER_TO);
             events.tell(
                     SetReference.of(set),
                     isSwitchover ? Reason.SWITCHOVER_FAILED : Reason.SPEC_REJECTED,
                     problem.sentence());
-            remove(set, isSwitchover ? IntentReader.SWITCHOVER_TO : IntentReader.ALLOW_DATA_LOSS);
+            tryToRemove(set, isSwitchover ? IntentReader.SWITCHOVER_TO : IntentReader.ALLOW_DATA_LOSS)
+                    .ifPresent(refusals::add);
         }
-        return !problems.isEmpty();
+        return refusals;
     }
 
     /// Takes away what is done.
@@ -102,11 +104,16 @@ final class Commands {
         return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(name));
     }
 
-    /// Only with the value that was seen: another one is another command.
+    /// Only with the value that was seen: another one is another command. A refusal is told, and does not end the pass.
     void remove(RedisReplicaSet set, String annotation) {
+        tryToRemove(set, annotation).ifPresent(why -> events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, why));
+    }
+
+    /// @return why the API server refuses
+    private Optional<String> tryToRemove(RedisReplicaSet set, String annotation) {
         Optional<String> value = annotation(set, annotation);
         if (value.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         String path = "/metadata/annotations/" + annotation.replace("~", "~0").replace("/", "~1");
         String patch = client.getKubernetesSerialization()
@@ -116,12 +123,19 @@ final class Commands {
         try {
             client.resource(set).patch(PatchContext.of(PatchType.JSON), patch);
             metrics.wrote("annotation");
+            return Optional.empty();
         } catch (KubernetesClientException refused) {
-            boolean isAnother =
-                    refused.getCode() == UNPROCESSABLE || refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-            if (!isAnother) {
+            // A policy denies with the same code as that of a failed test in the patch.
+            boolean isAnother = refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                    || (refused.getCode() == UNPROCESSABLE
+                            && !ChildObjects.words(refused).contains(" denied "));
+            if (isAnother) {
+                return Optional.empty();
+            }
+            if (!ChildObjects.isLasting(refused)) {
                 throw refused;
             }
+            return Optional.of("Annotation " + annotation + " cannot be taken away: " + ChildObjects.words(refused));
         }
     }
 }

@@ -30,12 +30,14 @@ import io.redisreplicaset.operator.topology.FailoverTimeline;
 import io.redisreplicaset.operator.topology.Hosts;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.UpdatePace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -53,6 +55,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final VolumeCare volumes;
     private final SetHosts hosts;
     private final PodTrial trial;
+    private final Chores chores;
     private final TlsCare tls;
     private final BackupCare backups;
     private final RestoreCare restore;
@@ -73,11 +76,13 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
         this.hosts = new SetHosts(cluster.hosts()::named);
+        Consumer<String> tellFailure = why -> cluster.events().tell(reference, Reason.RECONCILE_FAILED, why);
         this.trial = new PodTrial(
                 cluster.steadyClock(),
                 Thread.ofVirtual().name("trial-" + set.getMetadata().getName())::start,
-                why -> cluster.events().tell(SetReference.of(set), Reason.RECONCILE_FAILED, why),
+                tellFailure,
                 wake);
+        this.chores = Chores.of(() -> new Chore(cluster.steadyClock(), tellFailure, wake));
         this.tls = new TlsCare(set, cluster);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.backups = new BackupCare(cluster);
@@ -97,6 +102,10 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     SetJournal journal() {
         return journal;
+    }
+
+    Chores chores() {
+        return chores;
     }
 
     VolumeCare volumes() {
@@ -154,15 +163,20 @@ final class KubernetesSetRuntime implements SetRuntime {
         return tls.contextFor(wanted, node);
     }
 
-    /// The earlier of that moment and the one at which the Secrets or the profile need a look.
+    /// The earlier of that moment and the one at which the Secrets, the profile or a chore need a look.
     Instant nextLook(Instant latest) {
-        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(trial.nextLook(latest)))));
+        Instant ofWrites = chores.nextLook(trial.nextLook(latest));
+        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(ofWrites))));
     }
 
     @Override
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
-        return trial.heeded(IntentReader.intent(set, revision(set)).restored(RestorePlan.isWanted(set)));
+        SetIntent intent = IntentReader.intent(set, revision(set)).restored(RestorePlan.isWanted(set));
+        // A pod that is being resized in place looks outdated, and must not be replaced for that.
+        return chores.pods().isAtFirstTry()
+                ? intent.with(intent.upkeep().withUpdateHeld(new UpdatePace.Hold.Undecided()))
+                : trial.heeded(intent);
     }
 
     private String revision(RedisReplicaSet set) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The volumes of a set's nodes. A claim is made with its node and outlives it; it grows with the spec, and goes with
 /// the set, or with a node that is scaled away, only where the spec says so.
@@ -128,7 +129,10 @@ final class NodeClaims {
     }
 
     /// Brings the claims that exist in line with the spec.
-    void tend(RedisReplicaSet set) {
+    ///
+    /// @return a sentence for each claim of which the API server refused a change
+    List<String> tend(RedisReplicaSet set) {
+        List<String> refusals = new ArrayList<>();
         for (PersistentVolumeClaim claim : sources.claims.getSecondaryResources(set)) {
             Names.ordinal(
                             "data-" + set.getMetadata().getName(),
@@ -136,8 +140,9 @@ final class NodeClaims {
                     .stream()
                     .boxed()
                     .flatMap(ordinal -> NodeVolumes.claim(set, ordinal).stream())
-                    .forEach(wanted -> change(set, claim, difference(wanted, claim)));
+                    .forEach(wanted -> change(claim, difference(wanted, claim), refusals::add));
         }
+        return refusals.stream().sorted().toList();
     }
 
     /// The volumes of the wanted nodes. A claim that is not bound yet has no size, and can't be given another.
@@ -170,13 +175,14 @@ final class NodeClaims {
                 Map.of("spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
         Optional<PersistentVolumeClaim> claim = sources.claims.get(
                 new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
-        if (claim.isPresent() && change(set, claim.get(), patch)) {
+        Consumer<String> tell = why -> events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, why);
+        if (claim.isPresent() && change(claim.get(), patch, tell)) {
             events.tell(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " grows to " + growth.size());
         }
     }
 
     /// @return whether the claim was changed
-    private boolean change(RedisReplicaSet set, PersistentVolumeClaim actual, Map<String, Object> patch) {
+    private boolean change(PersistentVolumeClaim actual, Map<String, Object> patch, Consumer<String> refusal) {
         if (patch.isEmpty() || actual.getMetadata().getDeletionTimestamp() != null) {
             return false;
         }
@@ -191,10 +197,7 @@ final class NodeClaims {
         } catch (KubernetesClientException refused) {
             // A storage class that cannot grow must not keep the set from being looked after.
             String name = actual.getMetadata().getName();
-            events.tell(
-                    SetReference.of(set),
-                    Reason.RECONCILE_FAILED,
-                    "Claim " + name + " cannot be changed: " + PlainReason.of(refused));
+            refusal.accept("Claim " + name + " cannot be changed: " + PlainReason.of(refused));
             return false;
         }
     }

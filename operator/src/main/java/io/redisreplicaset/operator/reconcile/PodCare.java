@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -16,6 +17,7 @@ import io.redisreplicaset.operator.topology.Trouble;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,19 +46,30 @@ final class PodCare {
     /// @param image that its nodes run
     /// @param tls that a pod is made with now
     /// @param troubles what was told of pods that do not run, by their identity; holds what is so afterwards
-    void tend(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
+    /// @return a sentence for each pod of which the API server refused a change
+    List<String> tend(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
         List<Pod> present = pods.of(set);
         tellTroubles(set, present, troubles);
+        List<String> refusals = new ArrayList<>();
         for (Pod pod : present) {
-            if (isLost(set, pod)) {
-                tell(set, pod, "its host does not answer, and it has no disk that could be written to twice");
-                pods.remove(pod);
-            } else if (PodNodes.hasEnded(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
-                tell(set, pod, "it has ended: " + why(pod));
-                pods.remove(pod);
-            } else if (pod.getMetadata().getDeletionTimestamp() == null) {
-                adjust(set, image, tls, pod);
+            try {
+                tend(set, image, tls, pod);
+            } catch (KubernetesClientException refused) {
+                refusals.add("Pod " + pod.getMetadata().getName() + ": " + ChildObjects.words(refused));
             }
+        }
+        return refusals.stream().sorted().toList();
+    }
+
+    private void tend(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
+        if (isLost(set, pod)) {
+            tell(set, pod, "its host does not answer, and it has no disk that could be written to twice");
+            pods.remove(pod);
+        } else if (PodNodes.hasEnded(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
+            tell(set, pod, "it has ended: " + why(pod));
+            pods.remove(pod);
+        } else if (pod.getMetadata().getDeletionTimestamp() == null) {
+            adjust(set, image, tls, pod);
         }
     }
 

@@ -16,6 +16,7 @@ import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.desired.GracePeriod;
+import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.ShownSet;
 import io.redisreplicaset.operator.resource.ConditionReport;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -168,28 +170,13 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     }
 
     private Duration settle(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
-        if (watched.commands().refuse(set)) {
-            // The informer brings it without them in a moment.
-            return SHORTEST_WAIT;
-        }
         if (here.cluster().claims().inherit(set)) {
             return SHORTEST_WAIT;
         }
         if (watched.runtime().awaitsBackup()) {
             return BACKUP_WAIT;
         }
-        here.children()
-                .apply(set)
-                .forEach(refusal -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, refusal));
-        watched.secrets()
-                .refresh(set)
-                .forEach(lacking -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, lacking));
-        watched.secrets().announce(here.children().outsideAddress(set));
-        TlsCare tls = watched.runtime().tls();
-        tls.refresh(set);
-        here.cluster().claims().tend(set);
-        here.care().tend(set, watched.runtime().image(), tls.setup(set), watched.troubles());
-        watched.runtime().tryPod();
+        prepare(watched, set, here);
         watched.commands().see(set, steadyClock.instant());
         String image = watched.runtime().image();
         Instant next = watched.runtime().nextLook(watched.coordinator().settle());
@@ -207,6 +194,31 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             return SHORTEST_WAIT;
         }
         return wait.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait;
+    }
+
+    /// What comes before the coordinator's step. Once the set has begun, no write that is refused here ends the pass.
+    private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
+        Consumer<String> tell = why -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, why);
+        Chores chores = watched.runtime().chores();
+        chores.annotations().run(set, () -> watched.commands().refuse(set));
+        if (hasBegun(set)) {
+            chores.children().run(set, () -> here.children().apply(set));
+        } else {
+            // No pod is made before its account, nor behind somebody else's Service.
+            here.children().apply(set).forEach(tell);
+        }
+        watched.secrets().refresh(set).forEach(tell);
+        watched.secrets().announce(here.children().outsideAddress(set));
+        watched.runtime().tls().refresh(set);
+        chores.claims().run(set, () -> here.cluster().claims().tend(set));
+        String image = watched.runtime().image();
+        TlsSetup tls = watched.runtime().tls().setup(set);
+        chores.pods().run(set, () -> here.care().tend(set, image, tls, watched.troubles()));
+        watched.runtime().tryPod();
+    }
+
+    private static boolean hasBegun(RedisReplicaSet set) {
+        return set.getStatus().epoch() > 0;
     }
 
     private void refuse(WatchedSet watched, RedisReplicaSet set, List<Problem> problems) {

@@ -51,7 +51,7 @@ final class WatchedSet implements AutoCloseable {
         return snapshots;
     }
 
-    /// What was told of its pods that do not run.
+    /// What was told of its pods that do not run. Belongs to the chore of the pods.
     Map<String, String> troubles() {
         return troubles;
     }

@@ -21,6 +21,7 @@
 /// | [SetReconciler], `Cluster` | one pass over one set; what all sets share |
 /// | `WatchedSets`, `WatchedSet` | the sets that this process looks after; what it keeps of one between two passes |
 /// | `KubernetesSetRuntime` | a set that lives in pods, for the coordinator |
+/// | `Chore`, `Chores` | writes that no failover may wait for, on a thread of their own; those of one set |
 /// | `SetStore`, `SetFigure` | the set's own object; its status in numbers |
 /// | `AttemptEnd` | whether an attempt ended between two records, and how |
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |

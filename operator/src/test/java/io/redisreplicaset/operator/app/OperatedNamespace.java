@@ -1,5 +1,8 @@
 package io.redisreplicaset.operator.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,6 +22,9 @@ import java.util.function.UnaryOperator;
 
 /// A new namespace with a kubelet and an operator of its own.
 record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess operator) implements AutoCloseable {
+    /// Ample for a busy machine, and less than a request to the API server can hang.
+    private static final Duration FAILOVER = Duration.ofSeconds(20);
+
     /// @param as makes the operator's client of the test's
     static OperatedNamespace open(KubernetesClient client, String name, Path disks, UnaryOperator<ConfigBuilder> as)
             throws IOException {
@@ -81,6 +87,18 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
                     NodeSecret.password(secret("cache-auth"), "password").orElseThrow());
             return NodeTalk.ask(connection, words);
         }
+    }
+
+    /// Kills the master, and waits until another node is that, for clients too.
+    void failOver() {
+        String before = set.master();
+        kubelet.kill(before);
+        await().atMost(FAILOVER).untilAsserted(() -> {
+            String master = set.master();
+            assertThat(master).as("the master").isNotEqualTo(before);
+            assertThat(set.leadsTo()).isEqualTo(master);
+            assertThat(ask(master, "SET", "after", "failover")).isEqualTo("OK");
+        });
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The set `cache` of a namespace, as its user and whoever looks at the cluster see it.
 record OperatedSet(KubernetesClient client, String namespace) {
@@ -40,10 +41,21 @@ record OperatedSet(KubernetesClient client, String namespace) {
 
     /// Merges fields, in YAML, into the spec.
     void patch(String fields) {
+        merge("spec: " + fields);
+    }
+
+    /// @param name without the operator's prefix
+    /// @param value null takes the annotation away
+    void annotate(String name, @Nullable String value) {
+        merge("metadata: {annotations: {%s/%s: %s}}"
+                .formatted(RedisReplicaSet.GROUP, name, value == null ? "null" : "'" + value + "'"));
+    }
+
+    private void merge(String yaml) {
         var serialization = client.getKubernetesSerialization();
         set().patch(
                         PatchContext.of(PatchType.JSON_MERGE),
-                        serialization.asJson(serialization.unmarshal("spec: " + fields, Map.class)));
+                        serialization.asJson(serialization.unmarshal(yaml, Map.class)));
     }
 
     void edit(String spec) {

@@ -1,0 +1,114 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Writes to the API server that come before the coordinator's step, and that a failover does not need. A policy may
+/// refuse them and an admission webhook may hang: so they have a thread of their own, one at a time, and the pass waits
+/// for that thread only for a moment.
+///
+/// [#run] belongs to the thread that reconciles the set.
+final class Chore {
+    /// Enough for a sound API server, so that the coordinator usually sees what was written.
+    static final Duration PATIENCE = Duration.ofMillis(200);
+
+    /// The pause after a refusal. A change of the set ends the pause.
+    static final Duration RETRY = Duration.ofSeconds(10);
+
+    /// A set has a budget of Events, and those of a failover must find room in it.
+    static final Duration TELL_AGAIN = Duration.ofMinutes(1);
+
+    private final InstantSource clock;
+    private final Consumer<String> tell;
+    private final Runnable wake;
+
+    private @Nullable RedisReplicaSet triedFor;
+    private State state = State.IDLE;
+    private boolean wakesAtEnd;
+    private List<String> refusals = List.of();
+    private Instant retryAt = Instant.MIN;
+    private Instant tellAgainAt = Instant.MIN;
+
+    private enum State {
+        IDLE,
+        FIRST_TRY,
+        RETRYING
+    }
+
+    /// @param tell is told each refusal
+    /// @param wake is called when work has ended that the pass did not wait for
+    Chore(InstantSource clock, Consumer<String> tell, Runnable wake) {
+        this.clock = clock;
+        this.tell = tell;
+        this.wake = wake;
+    }
+
+    /// Begins the work, unless it is under way or was refused a moment ago. A retry is not waited for at all.
+    ///
+    /// @param work answers a sentence for each write that was refused; an exception counts as one such sentence
+    void run(RedisReplicaSet set, Supplier<List<String>> work) throws InterruptedException {
+        Thread thread;
+        synchronized (this) {
+            boolean isRetry = !refusals.isEmpty() && triedFor != null && !WorthReconciling.isChange(set, triedFor);
+            if (state != State.IDLE || (isRetry && clock.instant().isBefore(retryAt))) {
+                return;
+            }
+            triedFor = set;
+            state = isRetry ? State.RETRYING : State.FIRST_TRY;
+            wakesAtEnd = isRetry;
+            thread = Thread.ofVirtual()
+                    .name("chore-" + set.getMetadata().getName())
+                    .start(() -> carryOut(work));
+            if (isRetry) {
+                return;
+            }
+        }
+        if (!thread.join(PATIENCE)) {
+            synchronized (this) {
+                wakesAtEnd = true;
+            }
+        }
+    }
+
+    private void carryOut(Supplier<List<String>> work) {
+        List<String> refused = List.of();
+        try {
+            refused = work.get();
+        } catch (RuntimeException failed) {
+            refused = List.of(ChildObjects.words(failed));
+        } finally {
+            if (end(refused)) {
+                wake.run();
+            }
+        }
+    }
+
+    /// @return whether the pass has gone on meanwhile
+    private synchronized boolean end(List<String> refused) {
+        Instant now = clock.instant();
+        if (!refused.equals(refusals) || !now.isBefore(tellAgainAt)) {
+            refused.forEach(tell);
+            tellAgainAt = now.plus(TELL_AGAIN);
+        }
+        refusals = refused;
+        retryAt = now.plus(RETRY);
+        state = State.IDLE;
+        return wakesAtEnd;
+    }
+
+    /// Whether the work is under way, and not known to be refused.
+    synchronized boolean isAtFirstTry() {
+        return state == State.FIRST_TRY;
+    }
+
+    /// The earlier of that moment and the one at which refused work is tried again.
+    synchronized Instant nextLook(Instant latest) {
+        return state == State.IDLE && !refusals.isEmpty() && retryAt.isBefore(latest) ? retryAt : latest;
+    }
+}

@@ -1,0 +1,175 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.ApiServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A dead master is replaced although the cluster refuses other writes of the operator. Real API server, real nodes.
+final class RefusedWritesIT {
+    private static final String REFUSAL = "not in this cluster";
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+    private final List<HasMetadata> rules = new ArrayList<>();
+
+    /// Other tests share the server.
+    @AfterEach
+    void liftRules() {
+        rules.forEach(rule -> client.resource(rule).delete());
+        rules.clear();
+    }
+
+    @Test
+    void a_policy_against_changes_of_pods_stops_no_failover(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = running("frozen-pods", disks)) {
+            deny(here, "pods", "false");
+            awaitRefusal(() -> touch(here.pods().getFirst()));
+
+            here.set().patch("{podLabels: {team: shop}}");
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(here.told("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
+            here.failOver();
+
+            liftRules();
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(here.pods())
+                            .allMatch(pod -> pod.getMetadata().getLabels().containsKey("team")));
+        }
+    }
+
+    @Test
+    void a_webhook_that_hangs_stops_no_failover(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = running("silent-webhook", disks);
+                ServerSocket webhook = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            create("""
+                    apiVersion: admissionregistration.k8s.io/v1
+                    kind: ValidatingWebhookConfiguration
+                    metadata: {name: silent}
+                    webhooks:
+                    - name: silent.example.com
+                      admissionReviewVersions: [v1]
+                      sideEffects: None
+                      timeoutSeconds: 30
+                      clientConfig: {url: "https://127.0.0.1:%d"}
+                      namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: silent-webhook}}
+                      rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods]}]
+                    """.formatted(webhook.getLocalPort()));
+            webhook.setSoTimeout(1_000);
+            AtomicInteger round = new AtomicInteger();
+
+            // The API server takes a moment to heed the webhook.
+            try (Socket _ = await().atMost(PATIENCE).ignoreExceptions().until(
+                    () -> {
+                        here.set().patch("{podLabels: {round: r%d}}".formatted(round.incrementAndGet()));
+                        return webhook.accept();
+                    },
+                    Socket::isConnected)) {
+                here.failOver();
+            }
+        }
+    }
+
+    @Test
+    void a_wrong_annotation_that_cannot_be_taken_away_stops_no_failover(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = running("kept-annotations", disks)) {
+            deny(here, "redisreplicasets", "has(object.metadata.annotations)");
+            awaitRefusal(() -> here.set().patch("{}"));
+
+            here.set().annotate("switchover-to", "nobody");
+            await().atMost(PATIENCE).until(() -> here.set().reasons().contains("SwitchoverFailed"));
+
+            here.failOver();
+        }
+    }
+
+    @Test
+    void an_account_that_cannot_be_made_again_stops_no_failover(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = running("no-accounts", disks)) {
+            var accounts = client.serviceAccounts().inNamespace("no-accounts");
+            HasMetadata account = accounts.list().getItems().getFirst();
+            deny(here, "serviceaccounts", "false");
+            awaitRefusal(() -> touch(account));
+
+            accounts.delete();
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(here.told("ReconcileFailed")).anyMatch(why -> why.contains(REFUSAL)));
+
+            here.failOver();
+        }
+    }
+
+    private OperatedNamespace running(String name, Path disks) throws IOException {
+        OperatedNamespace here = OperatedNamespace.open(client, name, disks);
+        try {
+            here.set().create("{replicas: 3}");
+            here.set().awaitRunning();
+            return here;
+        } catch (RuntimeException failed) {
+            here.close();
+            throw failed;
+        }
+    }
+
+    /// Writes to the status stay allowed.
+    ///
+    /// @param unless in CEL
+    private void deny(OperatedNamespace here, String resource, String unless) {
+        String name = here.set().namespace();
+        create("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: %s}
+                spec:
+                  matchConstraints:
+                    resourceRules:
+                    - {apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [%s]}
+                  validations: [{expression: "%s", message: %s}]
+                """.formatted(name, resource, unless, REFUSAL));
+        create("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicyBinding
+                metadata: {name: %1$s}
+                spec:
+                  policyName: %1$s
+                  validationActions: [Deny]
+                  matchResources: {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}}
+                """.formatted(name));
+    }
+
+    /// The API server takes a moment to heed a policy.
+    private static void awaitRefusal(Runnable write) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThatThrownBy(write::run).hasMessageContaining(REFUSAL));
+    }
+
+    private void touch(HasMetadata object) {
+        client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), "{}");
+    }
+
+    private void create(String yaml) {
+        rules.add(client.resource("---\n" + yaml).create());
+    }
+}

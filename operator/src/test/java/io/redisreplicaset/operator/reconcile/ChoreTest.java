@@ -1,0 +1,79 @@
+package io.redisreplicaset.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class ChoreTest {
+    private static final Instant NEVER = Instant.MAX;
+
+    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final AtomicInteger wakes = new AtomicInteger();
+    private final AtomicInteger tries = new AtomicInteger();
+    private volatile Instant now = Instant.EPOCH;
+    private final Chore chore = new Chore(() -> now, told::add, wakes::incrementAndGet);
+
+    @Test
+    void work_that_hangs_is_left_behind_is_not_begun_twice_and_asks_for_a_pass_at_its_end()
+            throws InterruptedException {
+        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+
+        chore.run(set(1), answer::join);
+        chore.run(set(2), this::refused);
+
+        assertThat(chore.isAtFirstTry()).isTrue();
+        answer.complete(List.of());
+        await().until(() -> wakes.get() == 1);
+        assertThat(tries).hasValue(0);
+        assertThat(chore.isAtFirstTry()).isFalse();
+        assertThat(chore.nextLook(NEVER)).isEqualTo(NEVER);
+    }
+
+    @Test
+    void refused_work_is_tried_again_after_a_pause_and_told_again_after_a_longer_one() throws InterruptedException {
+        runAfter(Duration.ZERO, set(1));
+        runAfter(Chore.RETRY.minusSeconds(1), set(1));
+        assertThat(tries).hasValue(1);
+
+        runAfter(Duration.ofSeconds(1), set(1));
+        assertThat(tries).hasValue(2);
+        assertThat(told).containsExactly("denied");
+
+        runAfter(Chore.TELL_AGAIN, set(1));
+        assertThat(told).containsExactly("denied", "denied");
+    }
+
+    @Test
+    void a_change_of_the_set_ends_the_pause() throws InterruptedException {
+        runAfter(Duration.ZERO, set(1));
+
+        runAfter(Duration.ZERO, set(2));
+
+        assertThat(tries).hasValue(2);
+    }
+
+    private void runAfter(Duration wait, RedisReplicaSet set) throws InterruptedException {
+        now = now.plus(wait);
+        chore.run(set, this::refused);
+        await().until(() -> !chore.nextLook(NEVER).equals(NEVER));
+    }
+
+    private List<String> refused() {
+        tries.incrementAndGet();
+        throw new IllegalStateException("denied");
+    }
+
+    private static RedisReplicaSet set(long generation) {
+        RedisReplicaSet set = new RedisReplicaSet();
+        set.getMetadata().setGeneration(generation);
+        return set;
+    }
+}
