@@ -65,7 +65,7 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.set }} is paused or invalid: its master would not be replaced."
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} is paused or invalid: its master may not be replaced."
           runbook_url: RUNBOOK.md#rrssetunattended
       - alert: RrsMasterKeepsChanging
         expr: max by (namespace, set) (changes(rrs_operator_set_master_changes[30m])) > 3

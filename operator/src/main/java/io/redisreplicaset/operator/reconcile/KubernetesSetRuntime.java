@@ -65,8 +65,11 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final Commands commands;
     private final SetJournal journal = new SetJournal();
 
-    /// As it was accepted last, with the annotations of then.
+    /// With the spec that was accepted last, and the annotations of the last pass.
     private volatile RedisReplicaSet wanted;
+
+    /// Why the stored spec is not the wanted one. Belongs to the thread that settles.
+    private Optional<SpecRefusal> refusal = Optional.empty();
 
     /// As the API server had it at the last read or write. Only the thread that settles changes it.
     private volatile RedisReplicaSet stored;
@@ -98,6 +101,29 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The spec and the annotations from now on.
     void accept(RedisReplicaSet set) {
         wanted = set;
+        refusal = Optional.empty();
+    }
+
+    /// The annotations from now on, while the spec stays the accepted one: a command that was taken away must not be
+    /// carried out again.
+    ///
+    /// @return the set as it is wanted now
+    RedisReplicaSet keepSpec(RedisReplicaSet refused, SpecRefusal why) {
+        RedisReplicaSet kept = new RedisReplicaSet();
+        kept.setMetadata(refused.getMetadata()
+                .edit()
+                .withGeneration(wanted.getMetadata().getGeneration())
+                .build());
+        kept.setSpec(wanted.getSpec());
+        kept.setStatus(refused.getStatus());
+        wanted = kept;
+        refusal = Optional.of(why);
+        return kept;
+    }
+
+    private RedisReplicaSetStatus withRefusal(RedisReplicaSetStatus status) {
+        Instant now = cluster.wallClock().instant();
+        return refusal.map(why -> why.describe(status, stored.getStatus(), now)).orElse(status);
     }
 
     SetJournal journal() {
@@ -244,7 +270,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                 .phaseReason(step.phaseReason())
                 .image(image())
                 .build();
-        Optional<RedisReplicaSet> after = store.replaceStatus(before, status);
+        Optional<RedisReplicaSet> after = store.replaceStatus(before, withRefusal(status));
         after.ifPresent(set -> {
             stored = set;
             AttemptEnd.between(recordOf(before), record).ifPresent(cluster.metrics()::attemptEnded);
@@ -326,7 +352,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         secrets.offerTls(tls.authoritiesForClients(judged));
         SetCondition configured = profiles.tend(view, judged.getMetadata().getGeneration());
         RedisReplicaSet annotated = stored;
-        SourceKeeper.Turn sourced = source.tend(judged, annotated, view);
+        SourceKeeper.Turn sourced = source.tend(judged, annotated, view, refusal.isPresent());
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
@@ -340,7 +366,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                     .build();
             status = tls.describe(judged, volumes.see(judged, view, status));
             status = backups.describe(judged, restore.describe(judged, status));
-            status = sourced.describe().apply(status);
+            status = withRefusal(sourced.describe().apply(status));
             if (status.equals(stored.getStatus())) {
                 break;
             }
@@ -351,7 +377,8 @@ final class KubernetesSetRuntime implements SetRuntime {
             }
         }
         sourced.usedUp().ifPresent(annotation -> commands.remove(annotated, annotation));
-        cluster.metrics().saw(reference, SetFigure.of(judged, stored.getStatus(), step.phase()));
+        Phase phase = refusal.isPresent() ? Phase.INVALID : step.phase();
+        cluster.metrics().saw(reference, SetFigure.of(judged, stored.getStatus(), phase));
     }
 
     /// Writes what is to be read of a set that is not looked after.

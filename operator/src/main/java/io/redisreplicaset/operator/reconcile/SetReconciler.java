@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.desired.GracePeriod;
 import io.redisreplicaset.operator.desired.TlsSetup;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One pass over one set: refuse it, or leave it alone, or bring it where it should be.
@@ -145,8 +145,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         WatchedSet watched = sets.of(set, fresh -> watch(fresh, here));
         List<Problem> problems = SpecRules.problems(set, watched.lastAccepted());
         if (!problems.isEmpty()) {
-            refuse(watched, set, problems);
-            return LONGEST_WAIT;
+            return refuse(watched, set, new SpecRefusal(problems, set.getMetadata().getGeneration()), here);
         }
         if (!set.getSpec().equals(watched.lastAccepted())) {
             GracePeriod.warning(set.getSpec())
@@ -221,23 +220,25 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return set.getStatus().epoch() > 0;
     }
 
-    private void refuse(WatchedSet watched, RedisReplicaSet set, List<Problem> problems) {
-        watched.rest();
-        String words = problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
-        if (set.getStatus().phase() != Phase.INVALID
-                || !words.equals(set.getStatus().phaseReason())) {
-            events.tell(watched.reference(), Reason.SPEC_REJECTED, words);
+    /// A set that runs goes on by the spec that this process accepted last, so that its master is still replaced. Its
+    /// schedule of backups waits: a backup is taken by the spec as it is stored.
+    private Duration refuse(WatchedSet watched, RedisReplicaSet set, SpecRefusal refusal, Parts here)
+            throws InterruptedException {
+        boolean isNews = !refusal.isToldIn(set.getStatus());
+        if (isNews) {
+            events.tell(watched.reference(), Reason.SPEC_REJECTED, refusal.words());
         }
-        long generation = set.getMetadata().getGeneration();
-        watched.runtime()
-                .reportAside(
-                        status -> status.toBuilder()
-                                .observedGeneration(generation)
-                                .phase(Phase.INVALID)
-                                .phaseReason(words)
-                                .condition(ConditionReport.refused(problems, wallClock.instant(), generation))
-                                .build(),
-                        Phase.INVALID);
+        RedisReplicaSetSpec accepted = watched.lastAccepted();
+        // Whoever asks for a pause gets it, by a wrong spec too.
+        boolean goesOn = accepted != null && hasBegun(set) && !accepted.paused() && !set.getSpec().paused();
+        if (!goesOn) {
+            watched.rest();
+        }
+        if (isNews || !goesOn) {
+            watched.runtime()
+                    .reportAside(status -> refusal.describe(status, status, wallClock.instant()), Phase.INVALID);
+        }
+        return goesOn ? settle(watched, watched.runtime().keepSpec(set, refusal), here) : LONGEST_WAIT;
     }
 
     private void pause(WatchedSet watched, RedisReplicaSet set) {

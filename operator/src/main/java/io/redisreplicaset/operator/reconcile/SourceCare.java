@@ -15,6 +15,7 @@ import io.redisreplicaset.operator.topology.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,6 +35,9 @@ final class SourceCare {
     private @Nullable Reading last;
     private boolean isFailing;
 
+    /// The annotations that were given while the spec was valid, and still stand.
+    private Map<String, String> annotations = Map.of();
+
     private record Reading(SourceSpec source, SourceAccess access, Instant at) {}
 
     SourceCare(SetRuntime runtime, Cluster cluster) {
@@ -50,15 +54,20 @@ final class SourceCare {
 
     /// @param judged with the spec that was accepted
     /// @param stored as it was read live: a cache may still show a command that was taken away
-    SourceKeeper.Turn tend(RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view) {
+    /// @param isRefused the stored spec is wrong. A new command waits then: it may be meant for another source
+    SourceKeeper.Turn tend(RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view, boolean isRefused) {
         long generation = judged.getMetadata().getGeneration();
-        if (stored.getMetadata().getGeneration() != generation) {
+        if (!isRefused && stored.getMetadata().getGeneration() != generation) {
             // The annotations are meant for a spec that the next pass brings.
             return SourceKeeper.Turn.NOTHING;
         }
         SourceStatus before = stored.getStatus().source();
-        Map<String, String> annotations =
-                Objects.requireNonNullElse(stored.getMetadata().getAnnotations(), Map.of());
+        Map<String, String> given =
+                new HashMap<>(Objects.requireNonNullElse(stored.getMetadata().getAnnotations(), Map.of()));
+        if (isRefused) {
+            given.entrySet().retainAll(annotations.entrySet());
+        }
+        annotations = given;
         SourceWish wish = SourceWish.of(judged.getSpec(), annotations, source -> access(judged, source));
         SourceKeeper.Turn turn = keeper.tend(view, wish, before, generation);
         SourceStatus after = turn.describe().apply(stored.getStatus()).source();

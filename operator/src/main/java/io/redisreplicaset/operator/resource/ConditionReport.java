@@ -51,7 +51,7 @@ public final class ConditionReport {
                 ConditionType.ACCEPTED, ConditionStatus.TRUE, "Valid", "The spec is valid", now, generation);
     }
 
-    /// The spec is not valid, and nothing of the set is touched.
+    /// The spec is not valid, and nothing of it is carried out.
     public static SetCondition refused(List<Problem> problems, Instant now, long generation) {
         String message = problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
         return new SetCondition(

@@ -55,6 +55,10 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
         return set.client().pods().inNamespace(set.namespace()).list().getItems();
     }
 
+    List<String> podUids() {
+        return pods().stream().map(pod -> pod.getMetadata().getUid()).toList();
+    }
+
     Secret secret(String name) {
         return set.client()
                 .secrets()

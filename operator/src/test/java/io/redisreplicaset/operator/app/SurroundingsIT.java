@@ -29,7 +29,7 @@ final class SurroundingsIT {
             OperatedSet set = here.set();
             set.create("{durability: Quorum, topology: {type: Tree, maxFanOut: 1}}");
             set.awaitRunning();
-            List<String> pods = uids(here);
+            List<String> pods = here.podUids();
             String master = set.master();
             List<String> replicas = set.roles().keySet().stream()
                     .filter(name -> !name.equals(master))
@@ -66,7 +66,7 @@ final class SurroundingsIT {
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(here.ask(replicas.getLast(), "GET", "key"))
                             .isEqualTo("kept"));
-            assertThat(uids(here)).isEqualTo(pods);
+            assertThat(here.podUids()).isEqualTo(pods);
         }
     }
 
@@ -153,9 +153,5 @@ final class SurroundingsIT {
 
     private void create(String yaml) {
         client.resource("---\n" + yaml).create();
-    }
-
-    private static List<String> uids(OperatedNamespace here) {
-        return here.pods().stream().map(pod -> pod.getMetadata().getUid()).toList();
     }
 }

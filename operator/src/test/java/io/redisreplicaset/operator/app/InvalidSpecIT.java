@@ -1,0 +1,70 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.SetCondition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A wrong spec gets past the API server, to a set that runs. Real API server, real nodes.
+final class InvalidSpecIT {
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+
+    @Test
+    void a_running_set_goes_on_by_its_last_valid_spec(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "invalid", disks)) {
+            OperatedSet set = here.set();
+            set.create("{replicas: 3}");
+            set.awaitRunning();
+            List<String> pods = here.podUids();
+            String first = set.master();
+            CommittedCrd.apply(client, CommittedCrd.withoutRules());
+            await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+                set.patch("{replicas: 4, image: other, podLabels: {team: shop}, config: {requirepass: secret}}");
+                return true;
+            });
+            await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.INVALID);
+            SetCondition refused = accepted(set);
+            assertThat(refused.status()).isEqualTo(ConditionStatus.FALSE);
+            assertThat(refused.message()).startsWith("spec.config[requirepass]: wanted");
+
+            here.failOver();
+            set.annotate("switchover-to", first);
+            await().atMost(PATIENCE).until(() -> first.equals(set.status().master()));
+
+            assertThat(set.status().phase()).isEqualTo(Phase.INVALID);
+            assertThat(set.status().phaseReason()).isEqualTo(refused.message());
+            assertThat(accepted(set)).as("with its time").isEqualTo(refused);
+            assertThat(here.podUids()).isEqualTo(pods);
+            assertThat(here.pods()).noneMatch(pod -> pod.getMetadata().getLabels().containsKey("team"));
+
+            set.patch("{replicas: 3, image: null, config: null}");
+            set.awaitRunning();
+            assertThat(accepted(set).status()).isEqualTo(ConditionStatus.TRUE);
+            assertThat(here.podUids()).isEqualTo(pods);
+        } finally {
+            CommittedCrd.apply(client, CommittedCrd.read());
+        }
+    }
+
+    private static SetCondition accepted(OperatedSet set) {
+        return set.status().conditions().stream()
+                .filter(condition -> condition.type() == ConditionType.ACCEPTED)
+                .findFirst()
+                .orElseThrow();
+    }
+}
