@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 
 /// What the user wants of the set, resolved: no field is left to a default.
 ///
-/// @param writeQuorum how many voters commit a write; empty for a majority
+/// @param writeQuorum how many voters commit a write; empty for a majority. No field of the spec sets it: only the
+///     simulation does, to try the election rule with other quorums
 /// @param failoverEnabled without it a dead master is reported and left alone
 /// @param revision what the nodes should be made from
 /// @param switchoverTo the name of the node that should be master, by request
@@ -37,37 +38,6 @@ public record SetIntent(
         if (replicas < 1) {
             throw new IllegalArgumentException("replicas: wanted 1 or more, got " + replicas);
         }
-    }
-
-    /// With the default upkeep.
-    public SetIntent(
-            String setName,
-            int replicas,
-            Durability durability,
-            OptionalInt writeQuorum,
-            TopologyType topology,
-            Duration detectionTimeout,
-            Disks disks,
-            boolean failoverEnabled,
-            String revision,
-            Optional<String> switchoverTo,
-            OptionalLong allowDataLoss,
-            boolean hasOwnConfig) {
-        this(
-                setName,
-                replicas,
-                durability,
-                writeQuorum,
-                topology,
-                detectionTimeout,
-                disks,
-                failoverEnabled,
-                revision,
-                switchoverTo,
-                allowDataLoss,
-                hasOwnConfig,
-                Upkeep.DEFAULT,
-                false);
     }
 
     public SetIntent with(Upkeep other) {

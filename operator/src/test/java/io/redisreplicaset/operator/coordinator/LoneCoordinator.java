@@ -6,6 +6,7 @@ import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.resource.Scene;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.Upkeep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,8 @@ final class LoneCoordinator extends FakeRuntime {
                 usual.revision(),
                 usual.switchoverTo(),
                 usual.allowDataLoss(),
+                false,
+                Upkeep.DEFAULT,
                 false);
     }
 

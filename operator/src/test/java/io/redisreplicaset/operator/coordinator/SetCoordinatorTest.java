@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.topology.Attempt;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.Upkeep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -236,6 +237,8 @@ final class SetCoordinatorTest {
                 intent.revision(),
                 intent.switchoverTo(),
                 intent.allowDataLoss(),
+                false,
+                Upkeep.DEFAULT,
                 false);
     }
 

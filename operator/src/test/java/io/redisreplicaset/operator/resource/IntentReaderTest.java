@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.SpecYaml;
 import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.Upkeep;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,8 @@ final class IntentReaderTest {
                         "0123456789",
                         Optional.empty(),
                         OptionalLong.empty(),
+                        false,
+                        Upkeep.DEFAULT,
                         false));
     }
 

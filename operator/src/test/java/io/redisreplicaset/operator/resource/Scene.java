@@ -12,6 +12,7 @@ import io.redisreplicaset.operator.topology.MasterRecord;
 import io.redisreplicaset.operator.topology.ObservedSet;
 import io.redisreplicaset.operator.topology.SetIntent;
 import io.redisreplicaset.operator.topology.SetRecord;
+import io.redisreplicaset.operator.topology.Upkeep;
 import io.redisreplicaset.operator.topology.VoterGroup;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +60,8 @@ public record Scene(ClusterView view) {
                 REVISION,
                 Optional.empty(),
                 OptionalLong.empty(),
+                false,
+                Upkeep.DEFAULT,
                 false);
     }
 

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.api.TopologyType;
 import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.SetIntent;
+import io.redisreplicaset.operator.topology.Upkeep;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -183,6 +184,8 @@ record SimSettings(
                 "r1",
                 Optional.empty(),
                 OptionalLong.empty(),
+                false,
+                Upkeep.DEFAULT,
                 false);
     }
 
