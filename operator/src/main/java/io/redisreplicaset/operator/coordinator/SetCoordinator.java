@@ -154,7 +154,9 @@ public final class SetCoordinator implements AutoCloseable {
             boolean isBusy = !actions.isIdle() || record.attempt().isPresent();
             boolean isSoon = !nextLook.isAfter(now.plus(SHORT_WAIT));
             if (now.isAfter(deadline) || !(isBusy || isSoon || news.isThere())) {
-                runtime.report(view.with(record), step);
+                ClusterView settled = view.with(record);
+                runtime.advanceChanges(settled);
+                runtime.report(settled, step);
                 return nextLook;
             }
             boolean _ = news.await(Duration.between(now, nextLook.isAfter(now) ? nextLook : now));

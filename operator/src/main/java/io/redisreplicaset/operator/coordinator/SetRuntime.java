@@ -85,7 +85,12 @@ public interface SetRuntime {
     /// A node was asked for its status. For metrics; never fails.
     default void asked(boolean answered, Duration took) {}
 
-    /// What the set looks like now, for whoever reads its status. Called at the end of each settling; writes only what
-    /// differs.
+    /// Takes the next step of the changes that the failover machine has no part in: a renewal of certificates, settings
+    /// and a rotation of passwords, the link to a source and its cut-over. Called at the end of each settling, by the
+    /// thread that settles.
+    default void advanceChanges(ClusterView view) {}
+
+    /// What the set looks like now, for whoever reads its status. Called after each [#advanceChanges], with the same
+    /// view. Writes only what differs, and then takes away an annotation that the status says is carried out.
     void report(ClusterView view, FailoverStep step);
 }

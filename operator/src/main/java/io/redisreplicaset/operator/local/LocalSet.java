@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.coordinator.ProfileKeeper;
 import io.redisreplicaset.operator.coordinator.RuntimeNode;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
+import io.redisreplicaset.operator.coordinator.SourceKeeper;
 import io.redisreplicaset.operator.desired.NodeCommand;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.failover.FailoverStep;
@@ -39,6 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// A set whose nodes are processes of this machine. Any thread may call.
 final class LocalSet implements SetRuntime {
@@ -73,6 +75,9 @@ final class LocalSet implements SetRuntime {
 
     /// The two ports that lead to whoever carries a label.
     record Fronts(FrontPort master, FrontPort replicas) {}
+
+    /// What [#advanceChanges] leaves for the report.
+    private UnaryOperator<RedisReplicaSetStatus> describeChanges = UnaryOperator.identity();
 
     LocalSet(
             LocalOptions options,
@@ -244,15 +249,20 @@ final class LocalSet implements SetRuntime {
     }
 
     @Override
+    public void advanceChanges(ClusterView view) {
+        SetCondition configured = profiles.tend(view, set.getMetadata().getGeneration());
+        SourceKeeper.Turn sourced = source.tend(set, view, state.state().status().source(), news);
+        describeChanges = status ->
+                sourced.describe().apply(status.toBuilder().condition(configured).build());
+    }
+
+    @Override
     public void report(ClusterView view, FailoverStep step) {
         long generation = set.getMetadata().getGeneration();
-        SetCondition configured = profiles.tend(view, generation);
         State now = state.state();
         RedisReplicaSetStatus status =
                 StatusReport.of(now.status(), view, step, generation, "redisreplicaset.io/set=" + setName());
-        replaceStatus(
-                now,
-                source.tend(set, view, status.toBuilder().condition(configured).build(), news));
+        replaceStatus(now, describeChanges.apply(status));
     }
 
     private void replaceStatus(State now, RedisReplicaSetStatus next) {

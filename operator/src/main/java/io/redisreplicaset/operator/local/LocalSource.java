@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.local;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
-import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SourceSpec;
+import io.redisreplicaset.operator.api.SourceStatus;
 import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceKeeper;
 import io.redisreplicaset.operator.source.SourceAccess;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The source of a set on this machine. Its annotations stand in the user's file, where nobody takes them away: one
 /// that is used up counts again when the file is saved again. Belongs to the thread that settles.
@@ -45,9 +46,9 @@ final class LocalSource {
         return keeper.nextLook(latest);
     }
 
+    /// @param before what the status says so far
     /// @param news told where there is more to do at once
-    /// @return the status with what there is to say of the source
-    RedisReplicaSetStatus tend(RedisReplicaSet set, ClusterView view, RedisReplicaSetStatus status, Runnable news) {
+    SourceKeeper.Turn tend(RedisReplicaSet set, ClusterView view, @Nullable SourceStatus before, Runnable news) {
         if (generation != set.getMetadata().getGeneration()) {
             generation = set.getMetadata().getGeneration();
             usedUp.clear();
@@ -56,11 +57,11 @@ final class LocalSource {
                 new HashMap<>(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()));
         annotations.keySet().removeAll(usedUp);
         SourceWish wish = SourceWish.of(set.getSpec(), annotations, LocalSource::access);
-        SourceKeeper.Turn turn = keeper.tend(view, wish, status.source(), generation);
+        SourceKeeper.Turn turn = keeper.tend(view, wish, before, generation);
         turn.usedUp().ifPresent(annotation -> {
             usedUp.add(annotation);
             news.run();
         });
-        return turn.describe().apply(status);
+        return turn;
     }
 }

@@ -35,12 +35,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +75,10 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     /// As the API server had it at the last read or write. Only the thread that settles changes it.
     private volatile RedisReplicaSet stored;
+
+    // What advanceChanges leaves for the report.
+    private @Nullable SetCondition configured;
+    private SourceKeeper.Turn sourced = SourceKeeper.Turn.NOTHING;
 
     KubernetesSetRuntime(RedisReplicaSet set, Cluster cluster, SetSecrets secrets, Commands commands, Runnable wake) {
         this.reference = SetReference.of(set);
@@ -346,13 +352,18 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
-    public void report(ClusterView view, FailoverStep step) {
+    public void advanceChanges(ClusterView view) {
         RedisReplicaSet judged = wanted;
         tls.tend(judged, view);
         secrets.offerTls(tls.authoritiesForClients(judged));
-        SetCondition configured = profiles.tend(view, judged.getMetadata().getGeneration());
+        configured = profiles.tend(view, judged.getMetadata().getGeneration());
+        sourced = source.tend(judged, stored, view, refusal.isPresent());
+    }
+
+    @Override
+    public void report(ClusterView view, FailoverStep step) {
+        RedisReplicaSet judged = wanted;
         RedisReplicaSet annotated = stored;
-        SourceKeeper.Turn sourced = source.tend(judged, annotated, view, refusal.isPresent());
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
@@ -361,7 +372,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                             judged.getMetadata().getGeneration(),
                             Labels.selectorText(reference.name()))
                     .toBuilder()
-                    .condition(configured)
+                    .condition(Objects.requireNonNull(configured, "changes are advanced first"))
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             status = tls.describe(judged, volumes.see(judged, view, status));

@@ -1,15 +1,27 @@
 /// Sets on Kubernetes: what the API server holds goes in, and what the machines decide comes out.
 ///
 /// ```
-///   sets, pods, children (informers)        data nodes (watches)
-///              │ events                          │ news
-///              ▼                                 ▼
-///        SetReconciler ──────────────────► SetCoordinator.settle()
-///          1  refuse, or pause                   │ asks the failover machine, carries out
-///          2  ChildObjects, NodeClaims           ▼
-///          3  SetPods.tend                 KubernetesSetRuntime
-///          4  settle                         record, save, report ──► SetStore    the set's status
-///          5  Commands                       nodes, create, label, delete ──► SetPods, NodeClaims
+///   sets, pods, children (informers), data nodes (watches)
+///        │ events, news
+///        ▼
+///   SetReconciler: one pass                                                        * is a Chore
+///     1  judge the spec: accept it; or refuse it, and go on with the last accepted one; or pause
+///     2  a new set waits for what it begins with     NodeClaims.inherit, RestoreCare
+///     3  take wrong annotations away *               Commands.refuse
+///     4  Services, account, budget, policy *         ChildObjects
+///     5  read passwords and certificates             SetSecrets, TlsCare
+///     6  owners of the claims *                      NodeClaims.tend
+///     7  labels, resizes, ended pods *               PodCare
+///     8  ask whether the next pod would be taken     PodTrial
+///     9  SetCoordinator.settle ──► KubernetesSetRuntime
+///          a  look, decide, carry out, and again     SetStore, SetPods, NodeClaims, MasterSlices
+///          b  advanceChanges: certificates, settings and passwords, the source and its cut-over
+///                                                    TlsCare, ProfileKeeper, SourceCare
+///          c  report: the status                     SetStore
+///    10  take annotations away that are done         Commands.settle
+///    11  grow volumes, take a snapshot               VolumeCare, SnapshotCommand
+///    12  empty the slice of a hibernated set         MasterSlices
+///    13  schedule and retention of backups           BackupCare
 /// ```
 ///
 /// Everything is looked at in each pass, and a pass over a set at rest writes nothing. What gates a promotion, the

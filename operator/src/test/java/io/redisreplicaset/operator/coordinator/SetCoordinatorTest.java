@@ -14,6 +14,8 @@ import io.redisreplicaset.operator.topology.SetRecord;
 import io.redisreplicaset.operator.topology.Upkeep;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -130,6 +132,22 @@ final class SetCoordinatorTest {
         assertThat(runtime.told).noneMatch(event -> event.startsWith("FailoverAborted"));
         assertThat(runtime.record().version()).as("of whoever was faster").isEqualTo("3");
         assertThat(runtime.reports.getLast().record()).isEqualTo(runtime.record());
+    }
+
+    @Test
+    void changes_are_advanced_once_a_settling_and_before_the_report() throws InterruptedException {
+        List<Integer> reportsBefore = new ArrayList<>();
+        FakeRuntime runtime = new FakeRuntime() {
+            @Override
+            public void advanceChanges(ClusterView view) {
+                reportsBefore.add(reports.size());
+            }
+        };
+
+        coordinator(runtime).settle();
+
+        assertThat(reportsBefore).containsExactly(0);
+        assertThat(runtime.reports).hasSize(1);
     }
 
     @Test
