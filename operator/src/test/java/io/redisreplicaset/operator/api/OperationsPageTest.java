@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,19 @@ final class OperationsPageTest {
         assertThat(Reason.values())
                 .filteredOn(reason -> sources.indexOf("Reason." + reason.name()) < 0)
                 .isEmpty();
+    }
+
+    @Test
+    void every_annotation_of_a_set_stands_there() throws IOException {
+        Pattern constant = Pattern.compile("RedisReplicaSet.GROUP \\+ \"/([a-z-]+)\"");
+        for (String reader : List.of(
+                "resource/IntentReader", "resource/UpkeepReader", "source/SourceWish", "reconcile/SnapshotCommand")) {
+            String source = Files.readString(Path.of("src/main/java/io/redisreplicaset/operator", reader + ".java"));
+
+            assertThat(constant.matcher(source).results().map(found -> found.group(1)))
+                    .isNotEmpty()
+                    .allSatisfy(name -> assertThat(PAGE).contains("\n| `" + name + "` | "));
+        }
     }
 
     private static String type(Reason reason) {
