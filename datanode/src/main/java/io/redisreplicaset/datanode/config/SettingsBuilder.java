@@ -37,7 +37,8 @@ public final class SettingsBuilder {
         Directive<?> directive = Directives.find(line.name());
         if (directive == null) {
             boolean isModule = line.name().equalsIgnoreCase("loadmodule");
-            throw new ConfigException(line.place() + (isModule ? ": this node loads no modules" : ": unknown directive"));
+            throw new ConfigException(
+                    line.place() + (isModule ? ": this node loads no modules" : ": unknown directive"));
         }
         try {
             List<String> words = line.arguments();

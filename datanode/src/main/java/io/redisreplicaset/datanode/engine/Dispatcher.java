@@ -28,7 +28,6 @@ final class Dispatcher {
     /// The requests of a burst share a reading of the wall clock until it is so old.
     private static final long CLOCK_READING_NANOS = 1_000_000;
 
-
     private final Node node;
     private final CommandLookup lookup;
     private final CommandFailures failures;

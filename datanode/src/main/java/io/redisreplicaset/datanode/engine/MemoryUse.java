@@ -59,7 +59,8 @@ public final class MemoryUse {
         long configured = settings.whole(Directives.MAX_MEMORY);
         long most = mostOf(memory.capacity());
         if (configured > most) {
-            throw new ConfigException("this node was started for at most " + most + " bytes of data: start it with that maxmemory");
+            throw new ConfigException(
+                    "this node was started for at most " + most + " bytes of data: start it with that maxmemory");
         }
         shares(shares);
     }

@@ -127,10 +127,16 @@ final class DataNode {
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SentinelService(core, loop, exit, line, files.folder()));
-        List<EnginePart> parts = partsInTurnOrder(
-                List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
+        List<EnginePart> parts =
+                partsInTurnOrder(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
         List<InfoSource> info = new ArrayList<>(List.of(
-                new ServerLines(loop.kind(), line.file(), systemd), tls, snapshots, aof, replication, transfers, shutdown));
+                new ServerLines(loop.kind(), line.file(), systemd),
+                tls,
+                snapshots,
+                aof,
+                replication,
+                transfers,
+                shutdown));
         membership.ifPresent(present -> info.addAll(List.of(present.member(), present.masterPort())));
         engine = new Engine(
                 core,
@@ -162,7 +168,11 @@ final class DataNode {
             }
         });
         sentinel.ifPresent(parts::add);
-        parts.addAll(List.of(shutdown, admin, score, new SystemMemory(core.memoryUse(), core.clock().nanos())));
+        parts.addAll(List.of(
+                shutdown,
+                admin,
+                score,
+                new SystemMemory(core.memoryUse(), core.clock().nanos())));
         parts.add(new HeapGarbage(Runtime.getRuntime(), core.clock()));
         return parts;
     }

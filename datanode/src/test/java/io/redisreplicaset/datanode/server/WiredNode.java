@@ -87,7 +87,8 @@ public final class WiredNode {
             EngineCore core, Engine.Parts fakes, Optional<MembershipConfig> set, List<RealParts> made) {
         Optional<SetMember> member =
                 set.map(config -> new SetMember(core, config, new SetPassword(SET_PASSWORD, new Random(1))));
-        SnapshotDisk files = new SnapshotDisk(disk, ownerTasks::add, core.runId().hashCode() & 0xffff);
+        SnapshotDisk files =
+                new SnapshotDisk(disk, ownerTasks::add, core.runId().hashCode() & 0xffff);
         SnapshotLoads loads = new SnapshotLoads(core);
         SnapshotWalks walks = new SnapshotWalks(core, files, walker, ownerTasks::add);
         SetMembership history = member.map(SetMember::history).orElse(SetMembership.NONE);

@@ -136,7 +136,8 @@ final class CrowdedPodIT {
 
             Wire last = connect(node);
             assertThat(last.say("CLIENT", "SETNAME", name)).startsWith("-OOM");
-            assertThat(last.say("CLIENT", "SETNAME", "a-name-as-clients-have-it")).isEqualTo("OK");
+            assertThat(last.say("CLIENT", "SETNAME", "a-name-as-clients-have-it"))
+                    .isEqualTo("OK");
             wires.get(1).close();
             await().until(() -> last.say("CLIENT", "SETNAME", name).equals("OK"));
         }

@@ -86,8 +86,8 @@ public interface SetRuntime {
     default void asked(boolean answered, Duration took) {}
 
     /// Takes the next step of the changes that the failover machine has no part in: a renewal of certificates, settings
-    /// and a rotation of passwords, the link to a source and its cut-over. Called at the end of each settling, by the
-    /// thread that settles.
+    /// and a rotation of passwords, the link to a source and its cut-over. Called at the end of each settling, by
+    /// the thread that settles.
     default void advanceChanges(ClusterView view) {}
 
     /// What the set looks like now, for whoever reads its status. Called after each [#advanceChanges], with the same

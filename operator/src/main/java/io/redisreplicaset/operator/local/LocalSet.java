@@ -251,9 +251,10 @@ final class LocalSet implements SetRuntime {
     @Override
     public void advanceChanges(ClusterView view) {
         SetCondition configured = profiles.tend(view, set.getMetadata().getGeneration());
-        SourceKeeper.Turn sourced = source.tend(set, view, state.state().status().source(), news);
-        describeChanges = status ->
-                sourced.describe().apply(status.toBuilder().condition(configured).build());
+        SourceKeeper.Turn sourced =
+                source.tend(set, view, state.state().status().source(), news);
+        describeChanges = status -> sourced.describe()
+                .apply(status.toBuilder().condition(configured).build());
     }
 
     @Override

@@ -145,7 +145,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         WatchedSet watched = sets.of(set, fresh -> watch(fresh, here));
         List<Problem> problems = SpecRules.problems(set, watched.lastAccepted());
         if (!problems.isEmpty()) {
-            return refuse(watched, set, new SpecRefusal(problems, set.getMetadata().getGeneration()), here);
+            return refuse(
+                    watched, set, new SpecRefusal(problems, set.getMetadata().getGeneration()), here);
         }
         if (!set.getSpec().equals(watched.lastAccepted())) {
             GracePeriod.warning(set.getSpec())
@@ -230,7 +231,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         }
         RedisReplicaSetSpec accepted = watched.lastAccepted();
         // Whoever asks for a pause gets it, by a wrong spec too.
-        boolean goesOn = accepted != null && hasBegun(set) && !accepted.paused() && !set.getSpec().paused();
+        boolean goesOn = accepted != null
+                && hasBegun(set)
+                && !accepted.paused()
+                && !set.getSpec().paused();
         if (!goesOn) {
             watched.rest();
         }

@@ -134,8 +134,7 @@ final class Upstreams {
     private Optional<WayBack> closedWay(ObservedNode node, ObservedNode relay, TreeLayout layout) {
         boolean isServed = !isCutOff(node)
                 && view.fresh(node)
-                        .filter(status ->
-                                view.isSynced(status) || status.link().status() == LinkStatus.SYNC)
+                        .filter(status -> view.isSynced(status) || status.link().status() == LinkStatus.SYNC)
                         .isPresent();
         return isServed && above(relay, layout).anyMatch(higher -> follows(node, higher))
                 ? Optional.of(new WayBack(view, node, relay)).filter(way -> !way.isOpen())

@@ -50,7 +50,8 @@ final class InvalidSpecIT {
             assertThat(set.status().phaseReason()).isEqualTo(refused.message());
             assertThat(accepted(set)).as("with its time").isEqualTo(refused);
             assertThat(here.podUids()).isEqualTo(pods);
-            assertThat(here.pods()).noneMatch(pod -> pod.getMetadata().getLabels().containsKey("team"));
+            assertThat(here.pods())
+                    .noneMatch(pod -> pod.getMetadata().getLabels().containsKey("team"));
 
             set.patch("{replicas: 3, image: null, config: null}");
             set.awaitRunning();

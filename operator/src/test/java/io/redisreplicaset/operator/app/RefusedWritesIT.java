@@ -80,12 +80,14 @@ final class RefusedWritesIT {
             AtomicInteger round = new AtomicInteger();
 
             // The API server takes a moment to heed the webhook.
-            try (Socket _ = await().atMost(PATIENCE).ignoreExceptions().until(
-                    () -> {
-                        here.set().patch("{podLabels: {round: r%d}}".formatted(round.incrementAndGet()));
-                        return webhook.accept();
-                    },
-                    Socket::isConnected)) {
+            try (Socket _ = await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(
+                            () -> {
+                                here.set().patch("{podLabels: {round: r%d}}".formatted(round.incrementAndGet()));
+                                return webhook.accept();
+                            },
+                            Socket::isConnected)) {
                 here.failOver();
             }
         }

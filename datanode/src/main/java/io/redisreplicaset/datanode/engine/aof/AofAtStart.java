@@ -1,13 +1,12 @@
 package io.redisreplicaset.datanode.engine.aof;
 
-import io.redisreplicaset.datanode.engine.snapshot.RetryPause;
-import java.time.Duration;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
 import io.redisreplicaset.datanode.engine.HistoryPlace;
 import io.redisreplicaset.datanode.engine.ProcessExit;
 import io.redisreplicaset.datanode.engine.snapshot.LoadedFacts;
+import io.redisreplicaset.datanode.engine.snapshot.RetryPause;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotAtStart;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalks;
@@ -17,6 +16,7 @@ import io.redisreplicaset.datanode.persistence.disk.AofPart;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

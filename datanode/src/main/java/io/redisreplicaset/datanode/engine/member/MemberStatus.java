@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
 
-import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.command.Release;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Certificates;
@@ -11,6 +10,7 @@ import io.redisreplicaset.datanode.engine.source.SourceReport;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.PeerStatus;
+import io.redisreplicaset.datanode.resp.MapWriter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,8 @@ final class MemberStatus {
         fields.truth("empty", !core.holdsData());
         fields.truth("loading", core.isLoading());
         fields.whole("loadedPercent", loadedPercent(core));
-        fields.text("upstream",
+        fields.text(
+                "upstream",
                 status.upstream().map(up -> up.host() + ":" + up.port()).orElse(""));
         LinkReport link = replication.link();
         fields.text("linkStatus", link.status());

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-import java.time.Duration;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EnginePart;
@@ -8,6 +7,7 @@ import io.redisreplicaset.datanode.engine.ProcessExit;
 import io.redisreplicaset.datanode.persistence.disk.BackgroundSnapshotReader;
 import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -37,8 +37,10 @@ public final class SnapshotReload {
         if (save) {
             snapshots.saveNow();
         }
-        SnapshotLoad.Mode mode =
-                SnapshotLoad.Mode.inPlace(SnapshotLoad.Mode.UNKNOWN_SIZE).aside(flush).droppingExpired(!isReplica.getAsBoolean()).replacingKeys(merge);
+        SnapshotLoad.Mode mode = SnapshotLoad.Mode.inPlace(SnapshotLoad.Mode.UNKNOWN_SIZE)
+                .aside(flush)
+                .droppingExpired(!isReplica.getAsBoolean())
+                .replacingKeys(merge);
         SnapshotLoad load = loads.load(mode, open(), new Expired());
         while (load.turn() == SnapshotLoad.State.LOADING) {
             LockSupport.parkNanos(load.wantsTurnWithinNanos(core.clock().nanos()));

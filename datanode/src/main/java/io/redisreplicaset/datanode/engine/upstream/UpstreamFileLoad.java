@@ -198,8 +198,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             if (open.size() < core.settings().whole(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
                 target.holdClients();
             }
-            loading = loads.load(
-                    SnapshotLoad.Mode.inPlace(open.size()), open, new SnapshotLoad.Listener() {});
+            loading = loads.load(SnapshotLoad.Mode.inPlace(open.size()), open, new SnapshotLoad.Listener() {});
             load = loading;
         }
         target.releaseClientsIfOverdue();

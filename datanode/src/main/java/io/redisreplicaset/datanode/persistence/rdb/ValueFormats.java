@@ -31,7 +31,8 @@ final class ValueFormats {
             case INT, EMBSTR, RAW -> StringFormat.write(key.string(), out);
             case STREAM -> StreamFormat.write(key.stream(), out);
             case SHORT_EXPIRING_HASH, EXPIRING_HASH -> ExpiringHashFormat.write(key, out);
-            case SHORT_LIST, LIST, NUMBER_SET, SHORT_SET, SET, SHORT_SORTED_SET, SORTED_SET, SHORT_HASH, HASH -> ElementsFormat.write(key.elements(), typeOf(key), out);
+            case SHORT_LIST, LIST, NUMBER_SET, SHORT_SET, SET, SHORT_SORTED_SET, SORTED_SET, SHORT_HASH, HASH ->
+                ElementsFormat.write(key.elements(), typeOf(key), out);
         };
     }
 

@@ -59,7 +59,8 @@ final class LaterPayloadsTest {
     @Test
     void an_upstream_restores_functions_of_a_later_version() {
         byte[] source = Ascii.bytes("#!lua name=a\nredis.register_function('f',function() end)");
-        String library = "f5" + HexFormat.of().toHexDigits((byte) source.length) + HexFormat.of().formatHex(source);
+        String library = "f5" + HexFormat.of().toHexDigits((byte) source.length)
+                + HexFormat.of().formatHex(source);
 
         assertThat(fromUpstream(Ascii.bytes("FUNCTION"), Ascii.bytes("RESTORE"), payload(library, VALKEY_9)))
                 .isNull();
