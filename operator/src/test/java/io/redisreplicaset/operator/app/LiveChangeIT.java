@@ -135,7 +135,8 @@ final class LiveChangeIT {
 
         await().atMost(PATIENCE)
                 .until(() -> !Objects.equals(revision, set.status().revision()));
-        assertThat(set.status().updatedReplicas()).isEqualTo(3);
+        await().atMost(PATIENCE).until(() -> set.status().updatedReplicas() == 3);
+        assertThat(set.reasons()).doesNotContain("RollingUpdateStarted");
         assertThat(pods())
                 .allSatisfy(pod -> assertThat(pod.getSpec()
                                 .getContainers()
