@@ -152,7 +152,10 @@ final class UpstreamFollowerTest {
         node.pass(100);
 
         assertThat(node.ask("MGET k new")).isEqualTo("[\"copied\", nil]");
-        assertThat(node.upstreams.last().shakesHands()).isEqualTo("PSYNC " + ID + " 101");
+        FakeUpstream again = node.upstreams.last();
+        assertThat(again.shakesHands()).isEqualTo("REPLCONF version 9.0.0");
+        again.says("-ERR Unrecognized REPLCONF option: version");
+        assertThat(again.heard()).containsExactly("PSYNC " + ID + " 101");
     }
 
     @Test
