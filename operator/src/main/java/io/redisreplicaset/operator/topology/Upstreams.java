@@ -79,7 +79,7 @@ final class Upstreams {
                 .flatMap(node -> node.readySince().stream())
                 .map(since -> new Action.WaitUntil(since.plus(Deadlines.STABLE), "waiting for a node to be stable"));
         Stream<Action.WaitUntil> cutOff = view.wantedNodes().stream()
-                .flatMap(node -> cutOffAt(node).stream())
+                .flatMap(node -> Stream.concat(cutOffAt(node).stream(), unheardAt(node).stream()))
                 .map(at -> new Action.WaitUntil(at, "waiting for a node to get its link back"));
         return Stream.concat(stable, cutOff)
                 .filter(wait -> wait.at().isAfter(view.now()))
@@ -90,17 +90,25 @@ final class Upstreams {
     /// When the node will have had nothing from its upstream for the detection timeout; empty where the stream flows.
     /// A link whose packets are dropped seems up for a minute, so the heartbeats count too.
     private Optional<Instant> cutOffAt(ObservedNode node) {
+        Optional<Instant> byLink = view.fresh(node).flatMap(status -> timeoutAt(node, status.link().downMillis()));
+        return Stream.concat(byLink.stream(), unheardAt(node).stream()).min(Comparator.naturalOrder());
+    }
+
+    /// The same by the heartbeats alone.
+    private Optional<Instant> unheardAt(ObservedNode node) {
         long timeoutMillis = view.intent().detectionTimeout().toMillis();
-        return view.fresh(node).flatMap(status -> {
-            Stream<Long> unheardMillis = status.peers().stream()
-                    .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
-                    .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
-                    .map(PeerReport::heardMillis);
-            return Stream.concat(Stream.of(status.link().downMillis()), unheardMillis)
-                    .filter(millis -> millis >= 0)
-                    .max(Comparator.naturalOrder())
-                    .map(millis -> node.status().at().plusMillis(timeoutMillis - millis));
-        });
+        return view.fresh(node).flatMap(status -> status.peers().stream()
+                .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
+                .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
+                .map(PeerReport::heardMillis)
+                .max(Comparator.naturalOrder())
+                .flatMap(millis -> timeoutAt(node, millis)));
+    }
+
+    /// @param silentMillis as the node's last answer has it; negative for none
+    private Optional<Instant> timeoutAt(ObservedNode node, long silentMillis) {
+        Instant at = node.status().at().plus(view.intent().detectionTimeout()).minusMillis(silentMillis);
+        return silentMillis < 0 ? Optional.empty() : Optional.of(at);
     }
 
     /// What it takes to learn when the nodes that wait to go back down may do so.
@@ -132,10 +140,12 @@ final class Upstreams {
 
     /// Present where the node is served from above the relay, and has to stay there for now.
     private Optional<WayBack> closedWay(ObservedNode node, ObservedNode relay, TreeLayout layout) {
-        boolean isServed = !isCutOff(node)
-                && view.fresh(node)
-                        .filter(status -> view.isSynced(status) || status.link().status() == LinkStatus.SYNC)
-                        .isPresent();
+        // A link counts as down for as long as a copy comes over it.
+        boolean isServed = view.fresh(node)
+                .filter(status -> status.link().status() == LinkStatus.SYNC
+                        ? !missesHeartbeats(node)
+                        : view.isSynced(status) && !isCutOff(node))
+                .isPresent();
         return isServed && above(relay, layout).anyMatch(higher -> follows(node, higher))
                 ? Optional.of(new WayBack(view, node, relay)).filter(way -> !way.isOpen())
                 : Optional.empty();
@@ -143,6 +153,10 @@ final class Upstreams {
 
     private boolean isCutOff(ObservedNode node) {
         return cutOffAt(node).filter(at -> !at.isAfter(view.now())).isPresent();
+    }
+
+    private boolean missesHeartbeats(ObservedNode node) {
+        return unheardAt(node).filter(at -> !at.isAfter(view.now())).isPresent();
     }
 
     private static boolean follows(ObservedNode node, ObservedNode upstream) {

@@ -171,8 +171,24 @@ final class UpstreamsTest {
     void a_node_finishes_its_copy_before_it_goes_back() {
         SetSketch set = goneAround().with(2, node -> node.synced = false);
         set.node(2).linkStatus = LinkStatus.SYNC;
+        set.node(2).linkDownMillis = 30_000;
 
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+    }
+
+    @Test
+    void a_copy_from_a_node_that_is_not_heard_is_not_waited_for() {
+        SetSketch set = goneAround().with(2, node -> node.synced = false);
+        set.node(2).linkStatus = LinkStatus.SYNC;
+        set.node(2).linkDownMillis = 30_000;
+
+        set.node(2).hears(0, false, SetSketch.TIMEOUT.toMillis() - 300);
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-0");
+        assertThat(plan(set))
+                .contains(new Action.WaitUntil(set.now.plusMillis(300), "waiting for a node to get its link back"));
+
+        set.node(2).hears(0, true, SetSketch.TIMEOUT.toMillis());
+        assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
     }
 
     @Test
