@@ -40,7 +40,7 @@ final class PausedMaster {
                 .orElse(attempt.startedAt());
         Optional<NodeStatus> master = view.servingMaster();
         boolean isFar = master.filter(status -> isWaitedFor(target, status)).isPresent();
-        Instant deadline = deadline(isFar ? attempt.startedAt() : closeSince);
+        Instant deadline = deadline(isFar && !endpointLeadsTo(target) ? attempt.startedAt() : closeSince);
         if (isLost(open)) {
             return open.giveUp("the master does not serve any more", open.memory());
         }
@@ -82,6 +82,14 @@ final class PausedMaster {
         Instant latest = attempt.startedAt().plus(Deadlines.LATE_SWITCHOVER);
         Instant end = begin.plus(Deadlines.SWITCHOVER);
         return end.isBefore(latest) ? end : latest;
+    }
+
+    /// Then it has been close, and keeps the time that it got by that.
+    private boolean endpointLeadsTo(Voter target) {
+        return view.observed()
+                .endpoint()
+                .filter(endpoint -> endpoint.node().equals(target.name()))
+                .isPresent();
     }
 
     private boolean haveMet(Voter target, NodeStatus master) {

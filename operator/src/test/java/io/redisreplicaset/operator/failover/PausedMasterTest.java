@@ -126,6 +126,21 @@ final class PausedMasterTest {
     }
 
     @Test
+    void a_target_that_clients_were_led_to_keeps_its_time_when_it_falls_behind_again_but_gets_no_more() {
+        SetSketch set = pausing().clientsLedTo("cache-0", Duration.ofHours(1));
+        CoordinatorMemory memory = comesCloseAfter(set, Duration.ofSeconds(4));
+        passes(set, Duration.ofMillis(1200));
+        set.clientsLedTo("cache-2", Duration.ofMillis(1200));
+        set.node(0).offset += 2_000_000;
+
+        StepUnderTest step = StepUnderTest.of(set, memory);
+        assertThat(step.events()).isEmpty();
+
+        passes(set, Deadlines.LATE_SWITCHOVER.minusMillis(5200));
+        assertThat(StepUnderTest.of(set, step.step().memory()).events()).containsExactly(Reason.SWITCHOVER_FAILED);
+    }
+
+    @Test
     void a_pause_that_is_asked_for_later_is_shorter() {
         SetSketch set = pausing();
         passes(set, Duration.ofSeconds(2));
