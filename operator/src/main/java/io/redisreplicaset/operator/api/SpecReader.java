@@ -20,7 +20,8 @@ import java.util.List;
 ///
 /// It never fails. One spec that this release cannot read (written for a newer one, before a roll-back) would
 /// otherwise break the reading of the whole list, and no set of the cluster would be looked after. Such a spec comes
-/// back as the defaults with `unreadable` saying what was wrong, and [SpecRules] refuses it.
+/// back as the defaults with `unreadable` saying what was wrong, and [SpecRules] refuses it. Only `paused` is as it was
+/// written: whoever asks for a pause gets it.
 final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
     /// What the `default`s of the schema say; a test holds the two together.
     static final String DEFAULTS = """
@@ -67,7 +68,7 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
 
     static RedisReplicaSetSpec read(JsonNode written, UnknownField unknownField) {
         if (!(written instanceof ObjectNode fields)) {
-            return unreadable(new Problem("spec", "a map", written.toString()));
+            return unreadable(new Problem("spec", "a map", written.toString()), false);
         }
         JsonMapper mapper = switch (unknownField) {
             case IGNORE -> TOLERANT;
@@ -78,7 +79,7 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
             overlay(complete, fields);
             return mapper.treeToValue(complete, RedisReplicaSetSpec.class);
         } catch (JsonProcessingException e) {
-            return unreadable(JacksonProblem.of("spec", e, written));
+            return unreadable(JacksonProblem.of("spec", e, written), fields.path("paused").booleanValue());
         }
     }
 
@@ -99,7 +100,7 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
         }
     }
 
-    private static RedisReplicaSetSpec unreadable(Problem problem) {
+    private static RedisReplicaSetSpec unreadable(Problem problem, boolean paused) {
         RedisReplicaSetSpec d = DEFAULT_SPEC;
         return new RedisReplicaSetSpec(
                 d.replicas(),
@@ -120,7 +121,7 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
                 d.podLabels(),
                 d.podAnnotations(),
                 d.terminationGracePeriodSeconds(),
-                d.paused(),
+                paused,
                 d.hibernated(),
                 d.backup(),
                 d.bootstrap(),

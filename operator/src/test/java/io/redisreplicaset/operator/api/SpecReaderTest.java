@@ -76,6 +76,15 @@ final class SpecReaderTest {
     }
 
     @Test
+    void a_spec_that_cannot_be_read_keeps_its_pause() {
+        JsonNode paused = SpecYaml.tree("{paused: true, durability: Everywhere}");
+        JsonNode notPaused = SpecYaml.tree("{durability: Everywhere}");
+
+        assertThat(SpecReader.read(paused, UnknownField.IGNORE).paused()).isTrue();
+        assertThat(SpecReader.read(notPaused, UnknownField.IGNORE).paused()).isFalse();
+    }
+
+    @Test
     void a_field_of_another_release_is_passed_over() {
         RedisReplicaSet set = serialization.unmarshal("""
                 apiVersion: redisreplicaset.io/v1alpha1
