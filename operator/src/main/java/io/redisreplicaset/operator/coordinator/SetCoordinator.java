@@ -165,11 +165,13 @@ public final class SetCoordinator implements AutoCloseable {
     }
 
     private ClusterView look() {
+        // Before the nodes: a hold that ends in between must not free an update of nodes as they were under it.
+        SetIntent intent = runtime.intent();
         var nodes = runtime.nodes();
         links.keep(nodes);
         Instant now = clock.instant();
         ObservedSet observed = setView.look(nodes, runtime.masterEndpoint(), record, now);
-        ClusterView view = new ClusterView(record, observed.on(runtime.hosts()), runtime.intent(), now);
+        ClusterView view = new ClusterView(record, observed.on(runtime.hosts()), intent, now);
         lastView = view;
         tellHappenings(view);
         return view;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -102,9 +103,13 @@ final class Chore {
         return wakesAtEnd;
     }
 
-    /// Whether the work is under way, and not known to be refused.
-    synchronized boolean isAtFirstTry() {
-        return state == State.FIRST_TRY;
+    /// Whether a try for this generation of the spec has ended, refused or not, and no first try is under way.
+    synchronized boolean hasTried(RedisReplicaSet set) {
+        return state != State.FIRST_TRY
+                && triedFor != null
+                && Objects.equals(
+                        triedFor.getMetadata().getGeneration(),
+                        set.getMetadata().getGeneration());
     }
 
     /// The earlier of that moment and the one at which refused work is tried again.

@@ -205,10 +205,10 @@ final class KubernetesSetRuntime implements SetRuntime {
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
         SetIntent intent = IntentReader.intent(set, revision(set)).restored(RestorePlan.isWanted(set));
-        // A pod that is being resized in place looks outdated, and must not be replaced for that.
-        return chores.pods().isAtFirstTry()
-                ? intent.with(intent.upkeep().withUpdateHeld(new UpdatePace.Hold.Undecided()))
-                : trial.heeded(intent);
+        // A pod that is yet to be resized in place looks outdated, and must not be replaced for that.
+        return chores.pods().hasTried(set)
+                ? trial.heeded(intent)
+                : intent.with(intent.upkeep().withUpdateHeld(new UpdatePace.Hold.Undecided()));
     }
 
     private String revision(RedisReplicaSet set) {

@@ -29,11 +29,12 @@ final class ChoreTest {
         chore.run(set(1), answer::join);
         chore.run(set(2), this::refused);
 
-        assertThat(chore.isAtFirstTry()).isTrue();
+        assertThat(chore.hasTried(set(1))).isFalse();
         answer.complete(List.of());
         await().until(() -> wakes.get() == 1);
         assertThat(tries).hasValue(0);
-        assertThat(chore.isAtFirstTry()).isFalse();
+        assertThat(chore.hasTried(set(1))).isTrue();
+        assertThat(chore.hasTried(set(2))).isFalse();
         assertThat(chore.nextLook(NEVER)).isEqualTo(NEVER);
     }
 
@@ -58,6 +59,27 @@ final class ChoreTest {
         runAfter(Duration.ZERO, set(2));
 
         assertThat(tries).hasValue(2);
+    }
+
+    @Test
+    void a_spec_that_comes_during_a_retry_is_untried_until_its_own_try_has_ended_however_that_ends()
+            throws InterruptedException {
+        runAfter(Duration.ZERO, set(1));
+        now = now.plus(Chore.RETRY);
+        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        chore.run(set(1), answer::join);
+        assertThat(chore.hasTried(set(1))).isTrue();
+
+        chore.run(set(2), this::refused);
+        assertThat(chore.hasTried(set(2))).isFalse();
+
+        int wakesBefore = wakes.get();
+        answer.complete(List.of("denied"));
+        await().until(() -> wakes.get() > wakesBefore && !chore.nextLook(NEVER).equals(NEVER));
+        assertThat(chore.hasTried(set(2))).isFalse();
+
+        runAfter(Duration.ZERO, set(2));
+        assertThat(chore.hasTried(set(2))).isTrue();
     }
 
     private void runAfter(Duration wait, RedisReplicaSet set) throws InterruptedException {
