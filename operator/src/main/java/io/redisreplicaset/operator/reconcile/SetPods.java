@@ -81,13 +81,15 @@ final class SetPods {
         }
     }
 
-    /// Gives the node's container other resources, which the kubelet then carries out.
+    /// Gives the node's container in this very pod other resources, which the kubelet then carries out.
     ///
     /// @return why the API server refuses, as one before 1.33 does; empty where it agrees
     Optional<String> resize(Pod pod, ResourceRequirements resources) {
         Map<String, Object> container = Map.of("name", NodeContainer.NAME, "resources", resources);
-        String patch =
-                client.getKubernetesSerialization().asJson(Map.of("spec", Map.of("containers", List.of(container))));
+        // The API server takes it for a condition.
+        Map<String, Object> metadata = Map.of("uid", pod.getMetadata().getUid());
+        Map<String, Object> spec = Map.of("containers", List.of(container));
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata, "spec", spec));
         try {
             overlay.wrote(client.resource(pod)
                     .subresource("resize")
