@@ -388,7 +388,8 @@ final class KubernetesSetRuntime implements SetRuntime {
             }
         }
         sourced.usedUp().ifPresent(annotation -> commands.remove(annotated, annotation));
-        Phase phase = refusal.isPresent() ? Phase.INVALID : step.phase();
+        // A wrong spec must not silence the alert of a set that gets no master.
+        Phase phase = refusal.isPresent() && step.phase() != Phase.BLOCKED ? Phase.INVALID : step.phase();
         cluster.metrics().saw(reference, SetFigure.of(judged, stored.getStatus(), phase));
     }
 
