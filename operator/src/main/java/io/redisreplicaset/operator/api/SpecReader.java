@@ -79,7 +79,8 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
             overlay(complete, fields);
             return mapper.treeToValue(complete, RedisReplicaSetSpec.class);
         } catch (JsonProcessingException e) {
-            return unreadable(JacksonProblem.of("spec", e, written), fields.path("paused").booleanValue());
+            return unreadable(
+                    JacksonProblem.of("spec", e, written), fields.path("paused").booleanValue());
         }
     }
 

@@ -38,7 +38,8 @@ final class PromoteCommand implements Callable<Integer> {
             RedisReplicaSet set = named.read();
             NamedSet.checkNode(set, "NODE", node);
             Phase phase = set.getStatus().phase();
-            if (phase == Phase.PAUSED || (phase == Phase.INVALID && set.getSpec().paused())) {
+            if (phase == Phase.PAUSED
+                    || (phase == Phase.INVALID && set.getSpec().paused())) {
                 // The request would wait, and surprise whoever mends the set.
                 throw new PluginProblem("the operator leaves " + named.name() + " alone: "
                         + set.getStatus().phaseReason());

@@ -90,19 +90,21 @@ final class Upstreams {
     /// When the node will have had nothing from its upstream for the detection timeout; empty where the stream flows.
     /// A link whose packets are dropped seems up for a minute, so the heartbeats count too.
     private Optional<Instant> cutOffAt(ObservedNode node) {
-        Optional<Instant> byLink = view.fresh(node).flatMap(status -> timeoutAt(node, status.link().downMillis()));
+        Optional<Instant> byLink =
+                view.fresh(node).flatMap(status -> timeoutAt(node, status.link().downMillis()));
         return Stream.concat(byLink.stream(), unheardAt(node).stream()).min(Comparator.naturalOrder());
     }
 
     /// The same by the heartbeats alone.
     private Optional<Instant> unheardAt(ObservedNode node) {
         long timeoutMillis = view.intent().detectionTimeout().toMillis();
-        return view.fresh(node).flatMap(status -> status.peers().stream()
-                .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
-                .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
-                .map(PeerReport::heardMillis)
-                .max(Comparator.naturalOrder())
-                .flatMap(millis -> timeoutAt(node, millis)));
+        return view.fresh(node)
+                .flatMap(status -> status.peers().stream()
+                        .filter(peer -> status.link().upstream().equals(Optional.of(peer.address())))
+                        .filter(peer -> !peer.connected() || peer.heardMillis() >= timeoutMillis)
+                        .map(PeerReport::heardMillis)
+                        .max(Comparator.naturalOrder())
+                        .flatMap(millis -> timeoutAt(node, millis)));
     }
 
     /// @param silentMillis as the node's last answer has it; negative for none
