@@ -109,11 +109,11 @@ final class ElementRecord implements KeyLayout {
     }
 
     static byte[] element(DataReader data, long record) {
-        return bytes(data, LAYOUT.keyAt(data, record), LAYOUT.keyLength(data, record));
+        return storedElement(data, record).bytes();
     }
 
     static byte[] value(DataReader data, long record) {
-        return bytes(data, valueAt(data, record), valueLength(data, record));
+        return storedValue(data, record).bytes();
     }
 
     static StoredBytes storedElement(DataReader data, long record) {
@@ -122,11 +122,5 @@ final class ElementRecord implements KeyLayout {
 
     static StoredBytes storedValue(DataReader data, long record) {
         return new StoredBytes.InMemory(data, valueAt(data, record), valueLength(data, record));
-    }
-
-    private static byte[] bytes(DataReader data, long at, int length) {
-        byte[] bytes = new byte[length];
-        data.copyOut(at, bytes, 0, length);
-        return bytes;
     }
 }

@@ -36,14 +36,16 @@ public abstract class ElementWalk {
     /// @return false where there is none
     public abstract boolean next();
 
-    public abstract byte[] element();
+    public final byte[] element() {
+        return storedElement().bytes();
+    }
 
     /// The [#element] without a copy of it.
     public abstract StoredBytes storedElement();
 
     /// The value of a field.
-    public byte[] value() {
-        throw new IllegalStateException("only a hash has values");
+    public final byte[] value() {
+        return storedValue().bytes();
     }
 
     /// The [#value] without a copy of it.
@@ -87,18 +89,8 @@ public abstract class ElementWalk {
         }
 
         @Override
-        public byte[] element() {
-            return row.bytes(at);
-        }
-
-        @Override
         public StoredBytes storedElement() {
             return StoredBytes.of(row, at);
-        }
-
-        @Override
-        public byte[] value() {
-            return row.bytes(row.next(at));
         }
 
         @Override
@@ -146,11 +138,6 @@ public abstract class ElementWalk {
         }
 
         @Override
-        public byte[] element() {
-            return row.bytes(at);
-        }
-
-        @Override
         public StoredBytes storedElement() {
             return StoredBytes.of(row, at);
         }
@@ -177,13 +164,8 @@ public abstract class ElementWalk {
         }
 
         @Override
-        public byte[] element() {
-            return DecimalText.bytes(NumberRow.at(data, row, place));
-        }
-
-        @Override
         public StoredBytes storedElement() {
-            return new StoredBytes.OnHeap(element());
+            return new StoredBytes.OnHeap(DecimalText.bytes(NumberRow.at(data, row, place)));
         }
     }
 
@@ -210,18 +192,8 @@ public abstract class ElementWalk {
         }
 
         @Override
-        public byte[] element() {
-            return ElementRecord.element(data, record);
-        }
-
-        @Override
         public StoredBytes storedElement() {
             return ElementRecord.storedElement(data, record);
-        }
-
-        @Override
-        public byte[] value() {
-            return ElementRecord.value(data, record);
         }
 
         @Override
