@@ -53,4 +53,9 @@ public enum EvictionPolicy {
     public boolean goesByUse() {
         return measure == Measure.FREQUENCY || measure == Measure.IDLE_TIME;
     }
+
+    /// Whether room can always be made, since any key may go.
+    public boolean takesAnyKey() {
+        return measure != Measure.NONE && !takesOnlyExpiring;
+    }
 }

@@ -9,6 +9,7 @@ import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.engine.member.SetMember;
 import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.membership.MasterRoute;
 import io.redisreplicaset.datanode.membership.MembershipStatus;
 import io.redisreplicaset.datanode.membership.SourceStage;
@@ -131,7 +132,8 @@ final class Admin implements EnginePart {
         return new NodeView.Memory(
                 core.memoryUse().usedBytes(),
                 core.memoryUse().maxBytes(),
-                core.settings().get(Directives.MAX_MEMORY_POLICY).startsWith("allkeys-"),
+                EvictionPolicy.of(core.settings().get(Directives.MAX_MEMORY_POLICY))
+                        .takesAnyKey(),
                 core.stats().evictedKeys,
                 core.stats().errors().of("OOM"));
     }

@@ -192,6 +192,7 @@ final class DataNode {
         config.onChange(
                 Directives.PORT, () -> listeners.follow(settings, "Unable to listen on this port. Check server logs."));
         config.onChange(Directives.BIND, () -> listeners.follow(settings, "Failed to bind to specified addresses."));
+        config.onChange(Directives.MAX_CLIENTS, () -> SystemMemory.requireHeapForClients(settings));
         tls.follow(config, listeners);
         banner();
         admin.open();

@@ -53,7 +53,6 @@ final class TlsService implements InfoSource {
             listeners.follow(core.settings(), "Unable to listen on this port. Check server logs.");
             SystemMemory.fitClients(core.settings(), core.log());
         });
-        config.onChange(Directives.MAX_CLIENTS, () -> SystemMemory.requireHeapForClients(core.settings()));
     }
 
     private void reload() throws ConfigException {
