@@ -59,8 +59,8 @@
 /// | the history | duty |
 /// |---|---|
 /// | [Propagation] | what commands changed, as bytes of the history |
-/// | [GatheredCommands] | the changes of one request, until they are appended to the history |
 /// | [Journal] | the same on its way to the append-only file |
+/// | [GatheredCommands] | the changes of one request, until they are appended to the history |
 /// | [ReplicationLineage], [HistoryPlace] | which history the data belongs to, and a place in it |
 /// | [SetMembership] | what replication asks and tells the set's membership |
 /// | [UnappliedCommand] | a command of the history that failed here |

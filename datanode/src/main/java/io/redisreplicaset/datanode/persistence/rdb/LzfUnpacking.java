@@ -3,9 +3,9 @@ package io.redisreplicaset.datanode.persistence.rdb;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+
 /// Unpacks a string that [Lzf] describes in parts, so that nobody has to hold all of a long one: what is packed
 /// refers to the last 8 KiB at most, and those are kept.
-
 final class LzfUnpacking {
     /// No piece makes more of its bytes than this: three bytes that copy 264.
     static final int MAX_GROWTH = 88;
