@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The user's file, read again whenever it changes: to save it is to apply it.
@@ -86,7 +85,8 @@ final class SpecFile {
             return new Reading.Refused(content.text());
         }
         return switch (Manifest.read(content.text())) {
-            case Manifest.Refused(List<Problem> problems) -> new Reading.Refused(file + ": " + sentences(problems));
+            case Manifest.Refused(List<Problem> problems) ->
+                new Reading.Refused(file + ": " + Problem.sentences(problems));
             case Manifest.Accepted(RedisReplicaSet set) -> judge(set);
         };
     }
@@ -120,14 +120,10 @@ final class SpecFile {
             }
         }
         if (!problems.isEmpty()) {
-            return new Reading.Refused(file + ": " + sentences(problems));
+            return new Reading.Refused(file + ": " + Problem.sentences(problems));
         }
         set.getMetadata().setGeneration(++generation);
         accepted = set;
         return new Reading.Applied(set);
-    }
-
-    private static String sentences(List<Problem> problems) {
-        return problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
     }
 }

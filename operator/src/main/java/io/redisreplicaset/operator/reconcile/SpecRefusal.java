@@ -7,7 +7,6 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// What is wrong with one generation of a spec, and how the status says so. Pure.
 record SpecRefusal(List<Problem> problems, long generation) {
@@ -16,7 +15,7 @@ record SpecRefusal(List<Problem> problems, long generation) {
     }
 
     String words() {
-        return problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
+        return Problem.sentences(problems);
     }
 
     boolean isToldIn(RedisReplicaSetStatus status) {

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// What holds of a set and what does not, in the words that `kubectl describe` shows.
 public final class ConditionReport {
@@ -53,7 +52,7 @@ public final class ConditionReport {
 
     /// The spec is not valid, and nothing of it is carried out.
     public static SetCondition refused(List<Problem> problems, Instant now, long generation) {
-        String message = problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
+        String message = Problem.sentences(problems);
         return new SetCondition(
                 ConditionType.ACCEPTED, ConditionStatus.FALSE, Reason.SPEC_REJECTED.word(), message, now, generation);
     }
