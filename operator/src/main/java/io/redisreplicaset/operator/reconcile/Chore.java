@@ -30,17 +30,12 @@ final class Chore {
     private final Runnable wake;
 
     private @Nullable RedisReplicaSet triedFor;
-    private State state = State.IDLE;
+    private @Nullable RedisReplicaSet endedFor;
+    private boolean isRunning;
     private boolean wakesAtEnd;
     private List<String> refusals = List.of();
     private Instant retryAt = Instant.MIN;
     private Instant tellAgainAt = Instant.MIN;
-
-    private enum State {
-        IDLE,
-        FIRST_TRY,
-        RETRYING
-    }
 
     /// @param tell is told each refusal
     /// @param wake is called when work has ended that the pass did not wait for
@@ -57,11 +52,11 @@ final class Chore {
         Thread thread;
         synchronized (this) {
             boolean isRetry = !refusals.isEmpty() && triedFor != null && !WorthReconciling.isChange(set, triedFor);
-            if (state != State.IDLE || (isRetry && clock.instant().isBefore(retryAt))) {
+            if (isRunning || (isRetry && clock.instant().isBefore(retryAt))) {
                 return;
             }
             triedFor = set;
-            state = isRetry ? State.RETRYING : State.FIRST_TRY;
+            isRunning = true;
             wakesAtEnd = isRetry;
             thread = Thread.ofVirtual()
                     .name("chore-" + set.getMetadata().getName())
@@ -99,21 +94,21 @@ final class Chore {
         }
         refusals = refused;
         retryAt = now.plus(RETRY);
-        state = State.IDLE;
+        endedFor = triedFor;
+        isRunning = false;
         return wakesAtEnd;
     }
 
-    /// Whether a try for this generation of the spec has ended, refused or not, and no first try is under way.
+    /// Whether a try for this generation of the spec has ended, refused or not.
     synchronized boolean hasTried(RedisReplicaSet set) {
-        return state != State.FIRST_TRY
-                && triedFor != null
+        return endedFor != null
                 && Objects.equals(
-                        triedFor.getMetadata().getGeneration(),
+                        endedFor.getMetadata().getGeneration(),
                         set.getMetadata().getGeneration());
     }
 
     /// The earlier of that moment and the one at which refused work is tried again.
     synchronized Instant nextLook(Instant latest) {
-        return state == State.IDLE && !refusals.isEmpty() && retryAt.isBefore(latest) ? retryAt : latest;
+        return !isRunning && !refusals.isEmpty() && retryAt.isBefore(latest) ? retryAt : latest;
     }
 }

@@ -82,6 +82,18 @@ final class ChoreTest {
         assertThat(chore.hasTried(set(2))).isTrue();
     }
 
+    @Test
+    void a_spec_stays_tried_while_slow_work_is_done_for_it_again() throws InterruptedException {
+        chore.run(set(1), List::of);
+        await().until(() -> chore.hasTried(set(1)));
+        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+
+        chore.run(set(1), answer::join);
+
+        assertThat(chore.hasTried(set(1))).isTrue();
+        answer.complete(List.of());
+    }
+
     private void runAfter(Duration wait, RedisReplicaSet set) throws InterruptedException {
         now = now.plus(wait);
         chore.run(set, this::refused);
