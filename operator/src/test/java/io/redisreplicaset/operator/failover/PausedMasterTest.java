@@ -126,7 +126,8 @@ final class PausedMasterTest {
     }
 
     @Test
-    void a_target_that_clients_were_led_to_keeps_its_time_when_it_falls_behind_again_but_gets_no_more() {
+    void
+            a_target_that_clients_were_led_to_keeps_its_time_when_it_falls_behind_again_but_not_beyond_the_last_deadline() {
         SetSketch set = pausing().clientsLedTo("cache-0", Duration.ofHours(1));
         CoordinatorMemory memory = comesCloseAfter(set, Duration.ofSeconds(4));
         passes(set, Duration.ofMillis(1200));
