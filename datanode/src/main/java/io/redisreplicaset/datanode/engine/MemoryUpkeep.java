@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.engine;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 /// Gives memory back that the data doesn't need any more, in slices between the turns of the loop: what emptied
-/// databases held, and the holes that deleted and replaced values left.
+/// databases held, the holes that deleted and replaced values left, and the pages that nothing lies in.
 final class MemoryUpkeep {
     /// What it may take of one turn.
     private static final long SLICE_NANOS = 500_000;
@@ -32,15 +32,19 @@ final class MemoryUpkeep {
     void tick(long nowNanos) {
         long used = keyspace.memory().usedBytes();
         boolean hasHoles = keyspace.memory().takenBytes() > used + used / TOLERATED_PART + TOLERATED_BYTES;
-        if (((hasHoles && nowNanos - nextLookNanos >= 0) || use.isFullOfHoles()) && !hasWork()) {
+        if (((hasHoles && nowNanos - nextLookNanos >= 0) || use.isFullOfHoles()) && !isFreeing()) {
             nextLookNanos = nowNanos + PAUSE_NANOS;
             keyspace.beginCompaction();
         }
     }
 
-    /// While a snapshot runs, what is freed only counts against its budget.
+    /// While a snapshot runs, what is freed only counts against its budget, and free pages are wanted for its images.
     boolean hasWork() {
-        return !keyspace.memory().hasSnapshot() && (keyspace.hasRemains() || keyspace.isCompacting());
+        return !keyspace.memory().hasSnapshot() && (isFreeing() || keyspace.memory().isUntidy());
+    }
+
+    private boolean isFreeing() {
+        return keyspace.hasRemains() || keyspace.isCompacting();
     }
 
     void endOfTurn() {
@@ -51,8 +55,10 @@ final class MemoryUpkeep {
         do {
             if (keyspace.hasRemains()) {
                 keyspace.freeRemains();
-            } else {
+            } else if (keyspace.isCompacting()) {
                 keyspace.compact();
+            } else {
+                keyspace.memory().tidy();
             }
         } while (hasWork() && clock.nanos() - deadline < 0);
     }

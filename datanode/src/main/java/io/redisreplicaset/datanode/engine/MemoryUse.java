@@ -121,7 +121,7 @@ public final class MemoryUse {
     public long snapshotBudget() {
         return memory.hasSnapshot()
                 ? memory.budgetOfSnapshot()
-                : shares.snapshotBytes(maxBytes, memory.residentBytes());
+                : shares.snapshotBytes(maxBytes, memory.takenBytes());
     }
 
     long peakBytes() {

@@ -317,11 +317,19 @@ public class Memory implements DataReader, AutoCloseable {
         return data.byteSize();
     }
 
-    /// Ends a command: what it announced is announced no more. Gives some freed memory back to the system.
-    ///
-    /// @return whether there is more to give back, so that an idle owner should call again
-    public boolean endCommand() {
-        return spans.tidy();
+    /// Ends a command: what it announced is announced no more.
+    public void endCommand() {
+        spans.settleSome();
+    }
+
+    /// Whether there is freed memory to give back to the system.
+    public final boolean isUntidy() {
+        return spans.isUntidy();
+    }
+
+    /// Gives a little freed memory back to the system. That is too slow for the end of each command of a pipeline.
+    public final void tidy() {
+        spans.tidy();
     }
 
     // --- compaction ---

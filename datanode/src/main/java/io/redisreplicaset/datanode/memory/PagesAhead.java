@@ -10,7 +10,7 @@ import java.util.BitSet;
 /// ```
 final class PagesAhead {
     /// Spans of a stretch, which is one huge page.
-    private static final int STRETCH = (2 << 20) / Spans.SIZE;
+    static final int STRETCH = (2 << 20) / Spans.SIZE;
 
     /// How far ahead pages are made.
     static final int SPANS = 3 * STRETCH;

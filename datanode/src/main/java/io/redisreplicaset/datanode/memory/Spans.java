@@ -12,9 +12,6 @@ final class Spans {
     /// Free spans that keep their pages: to give one back and touch it again costs some 25 microseconds.
     static final int SPARE = 64;
 
-    /// Most spans that one call gives back: a MiB takes the kernel some 50 microseconds.
-    private static final int GIVEN_BACK_AT_ONCE = 16;
-
     /// Most emptied spans or runs that one call takes up again.
     private static final int SETTLED_AT_ONCE = 16;
 
@@ -89,7 +86,12 @@ final class Spans {
         // A large value that replaces another one finds the pages of the one before.
         int used = residentCount >= length ? highestRun(resident, length, GAPS_LOOKED_AT) : -1;
         int first = used >= 0 ? used : findRun(length);
+        long before = residentBytes();
         take(first, length);
+        // No new pages while old ones lie idle: within a script or a load nobody else gives them back.
+        while (hasIdlePages() && residentBytes() > before) {
+            giveBackHighest();
+        }
         return first;
     }
 
@@ -179,22 +181,31 @@ final class Spans {
         waiting = 0;
     }
 
-    /// Work that would take too long at once, in slices. To be called between commands.
-    ///
-    /// @return whether there is more
-    boolean tidy() {
-        settle(SETTLED_AT_ONCE);
-        if (residentCount > SPARE) {
-            residentCount += ahead.surrender(resident);
-            int last = resident.length() - 1;
-            int before = resident.previousClearBit(last);
-            int length = Math.min(last - before, GIVEN_BACK_AT_ONCE);
-            int first = last - length + 1;
-            addresses.giveBack((long) first << SHIFT, (long) length << SHIFT);
-            resident.clear(first, last + 1);
-            residentCount -= length;
+    /// Whether [#tidy] has work.
+    boolean isUntidy() {
+        return settling != 0 || hasIdlePages();
+    }
+
+    private boolean hasIdlePages() {
+        return residentCount > SPARE;
+    }
+
+    /// A slice of the work that would take too long at once. It takes a millisecond where a huge page has to be split.
+    void tidy() {
+        // What is settled first goes back in whole huge pages.
+        if (!settleSome() && hasIdlePages()) {
+            giveBackHighest();
         }
-        return settling != 0 || residentCount > SPARE;
+    }
+
+    private void giveBackHighest() {
+        residentCount += ahead.surrender(resident);
+        int end = resident.length();
+        int stretch = (end - 1) / PagesAhead.STRETCH * PagesAhead.STRETCH;
+        int first = Math.max(resident.previousClearBit(end - 1) + 1, stretch);
+        addresses.giveBack((long) first << SHIFT, (long) (end - first) << SHIFT);
+        resident.clear(first, end);
+        residentCount -= end - first;
     }
 
     /// Frees some of what a snapshot that has ended was holding.

@@ -203,8 +203,8 @@ final class KeyspaceTest {
             while (keyspace.isCompacting()) {
                 keyspace.compact();
             }
-            while (memory.endCommand()) {
-                // Pages go back a few at a time.
+            while (memory.isUntidy()) {
+                memory.tidy();
             }
             assertThat(memory.residentBytes()).isLessThan(before / 2);
             for (int i = 0; i < keys; i += 5) {

@@ -118,10 +118,10 @@ public final class CheckedMemory extends Memory {
     }
 
     @Override
-    public boolean endCommand() {
+    public void endCommand() {
         checkOwner();
         count = 0;
-        return super.endCommand();
+        super.endCommand();
     }
 
     @Override

@@ -35,8 +35,8 @@ final class MemoryTest {
     }
 
     private void tidy() {
-        while (memory.endCommand()) {
-            // As an idle owner does.
+        while (memory.isUntidy()) {
+            memory.tidy();
         }
     }
 
@@ -335,12 +335,39 @@ final class MemoryTest {
         assertThat(memory.residentBytes()).isGreaterThan(100 << 20);
         memory.free(large);
 
-        int slices = 1;
-        while (memory.endCommand()) {
-            slices++;
+        while (memory.isUntidy()) {
+            long before = memory.residentBytes();
+            memory.tidy();
+            assertThat(before - memory.residentBytes()).isBetween(1L, 2L << 20);
         }
-        assertThat(slices).isGreaterThan(90);
         assertThat(memory.residentBytes()).isLessThan(6 << 20);
+    }
+
+    /// With a system call behind each of them, the 800 commands of one turn took 130 ms after a snapshot.
+    @Test
+    void commands_give_no_pages_back() {
+        memory.free(memory.allocate(100 << 20));
+        long resident = memory.residentBytes();
+
+        for (int i = 0; i < 800; i++) {
+            memory.endCommand();
+        }
+
+        assertThat(memory.residentBytes()).isEqualTo(resident);
+    }
+
+    @Test
+    void a_large_piece_that_needs_new_pages_gives_idle_ones_back() {
+        int[] pieces = new int[200];
+        Arrays.setAll(pieces, _ -> memory.allocate(8 * SPAN));
+        for (int i = 0; i < pieces.length; i += 2) {
+            memory.free(pieces[i]);
+        }
+        long resident = memory.residentBytes();
+
+        memory.allocate(500 * SPAN);
+
+        assertThat(memory.residentBytes()).isLessThanOrEqualTo(resident);
     }
 
     @Test
