@@ -7,7 +7,7 @@ package io.redisreplicaset.datanode.engine.snapshot;
 ///           nothing   the reader hurries      writes wait, up to 1 ms a turn   the snapshot ends
 /// ```
 ///
-/// @param isHurried the reader gets the same priority as all others
+/// @param isHurried the reader gives way to nobody
 /// @param delayNanos how long a turn that changed data is to be drawn out
 record SnapshotPace(boolean isHurried, long delayNanos) {
     static final long LONGEST_DELAY_NANOS = 1_000_000;

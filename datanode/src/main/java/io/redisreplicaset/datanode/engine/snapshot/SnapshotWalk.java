@@ -8,7 +8,6 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotTarget;
 import io.redisreplicaset.datanode.persistence.disk.WalkWorker;
 import io.redisreplicaset.datanode.persistence.rdb.KeyWriter;
 import java.io.IOException;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// One walk over all data as they were at an instant, which writes them out. This is the work of the second
@@ -43,6 +42,9 @@ final class SnapshotWalk implements WalkWorker.Walk {
 
     private static final int BLOCK_BYTES = 256 * 1024;
 
+    /// What a walk writes before it gives way again: some 50 microseconds of work, for which a client may wait.
+    private static final int STRIDE_BYTES = 16 * 1024;
+
     /// The longest that a walk sleeps at a stretch, so that it notices what has changed.
     private static final long NAP_NANOS = 10_000_000;
 
@@ -61,14 +63,15 @@ final class SnapshotWalk implements WalkWorker.Walk {
     private volatile Stage stage = Stage.READING;
     private volatile End end = new End.Ended();
     private volatile long keysWritten;
-    private volatile long steps;
+    private volatile long progress;
 
     // Written by the owner.
     private volatile long keyDelayNanos;
+    private volatile boolean isHurried;
     private volatile boolean isCancelled;
 
     /// @param writer holds the head of the snapshot
-    /// @param worker for pauses
+    /// @param worker to pause and to give way
     /// @param news gives the owner a turn in which it looks at [#stage]
     SnapshotWalk(KeyspaceReader keyspace, KeyWriter writer, SnapshotTarget target, WalkWorker worker, Runnable news) {
         this.keyspace = keyspace;
@@ -94,13 +97,18 @@ final class SnapshotWalk implements WalkWorker.Walk {
     }
 
     /// Grows as long as the walk comes forward: where it doesn't, the disk hangs.
-    long steps() {
-        return steps;
+    long progress() {
+        return progress;
     }
 
     /// A pause behind each key, for tests that need a save to take long.
     void keyDelay(long nanos) {
         keyDelayNanos = nanos;
+    }
+
+    /// From now on the walk gives way to nobody.
+    void hurry() {
+        isHurried = true;
     }
 
     /// The walk ends soon, and removes what it wrote. The owner ends the snapshot of the memory.
@@ -110,14 +118,17 @@ final class SnapshotWalk implements WalkWorker.Walk {
 
     // ------------------------------------------------------------------ the second thread
 
+    /// The first step begins the target, each further one writes a block, the last one ends it.
     @Override
-    public void goOn(BooleanSupplier isToBeLeft) {
-        if (stage == Stage.OVER) {
-            return;
-        }
+    public boolean step() {
         try {
-            if (walk(isToBeLeft)) {
-                over(new End.Whole());
+            switch (stage) {
+                case READING -> read();
+                case STORING -> {
+                    target.end();
+                    over(new End.Whole());
+                }
+                case OVER -> {}
             }
         } catch (SnapshotEndedException ended) {
             discard(new End.Ended());
@@ -126,31 +137,45 @@ final class SnapshotWalk implements WalkWorker.Walk {
         } catch (RuntimeException | Error fault) {
             discard(new End.Fault(fault));
         }
+        return stage != Stage.OVER;
     }
 
-    /// @return false where another thread is to go on
-    private boolean walk(BooleanSupplier isToBeLeft) throws IOException {
-        if (!hasBegun) {
+    private void read() throws IOException {
+        if (hasBegun) {
+            writeBlock();
+        } else {
             checkWanted();
             target.begin();
             hasBegun = true;
         }
-        while (stage == Stage.READING) {
-            if (isToBeLeft.getAsBoolean()) {
-                return false;
-            }
-            writeBlock();
-        }
-        target.end();
-        return true;
     }
 
     private void writeBlock() throws IOException {
-        long written = keysWritten;
         boolean isLast = false;
         while (!isLast && writer.size() < BLOCK_BYTES) {
+            isLast = writeStride();
+            if (!isHurried) {
+                worker.giveWay();
+            }
+        }
+        checkWanted();
+        target.write(writer.buffer(), writer.size());
+        writer.drained();
+        noteProgress();
+        if (isLast) {
+            stage = Stage.STORING;
+            news.run();
+        }
+    }
+
+    /// @return whether it was the last one
+    private boolean writeStride() {
+        long written = keysWritten;
+        int until = writer.size() + STRIDE_BYTES;
+        boolean isLast = false;
+        while (!isLast && writer.size() < until) {
             if (writer.hasRest()) {
-                writer.writeRest(BLOCK_BYTES);
+                writer.writeRest(STRIDE_BYTES);
             } else if (writeNext()) {
                 written++;
                 if (keyDelayNanos > 0) {
@@ -163,14 +188,7 @@ final class SnapshotWalk implements WalkWorker.Walk {
             }
         }
         keysWritten = written;
-        checkWanted();
-        target.write(writer.buffer(), writer.size());
-        writer.drained();
-        step();
-        if (isLast) {
-            stage = Stage.STORING;
-            news.run();
-        }
+        return isLast;
     }
 
     /// @return false behind the last key
@@ -194,13 +212,13 @@ final class SnapshotWalk implements WalkWorker.Walk {
     private void pause() {
         for (long slept = 0; slept < keyDelayNanos && !isCancelled; slept += NAP_NANOS) {
             worker.pause(Math.min(NAP_NANOS, keyDelayNanos - slept));
-            step();
+            noteProgress();
         }
     }
 
-    private void step() {
-        long next = steps + 1;
-        steps = next;
+    private void noteProgress() {
+        long next = progress + 1;
+        progress = next;
     }
 
     private void checkWanted() {

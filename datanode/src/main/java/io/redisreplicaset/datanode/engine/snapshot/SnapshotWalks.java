@@ -89,7 +89,6 @@ public final class SnapshotWalks implements EnginePart {
         final long keys;
         final long budgetBytes;
         long heldBytes;
-        boolean isHurried;
 
         /// Not as long as all threads that may walk are busy with walks that were given up.
         boolean hasThread;
@@ -313,7 +312,7 @@ public final class SnapshotWalks implements EnginePart {
         for (Running present = running; present != null; present = running) {
             start(present);
             // All others wait for it.
-            hurry(present);
+            present.walk.hurry();
             worker.await(LOOK_NANOS);
             settle();
             giveUpSilent(core.clock().nanos());
@@ -322,16 +321,9 @@ public final class SnapshotWalks implements EnginePart {
 
     // ------------------------------------------------------------------ while it goes on
 
-    private void hurry(Running present) {
-        if (!present.isHurried && present.hasThread) {
-            present.isHurried = true;
-            worker.hurry(present.walk);
-        }
-    }
-
     private void giveUpSilent(long nowNanos) {
         Running present = running;
-        if (present != null && present.patience.isOver(present.walk.steps(), nowNanos)) {
+        if (present != null && present.patience.isOver(present.walk.progress(), nowNanos)) {
             giveUp(present, SnapshotFailure.SILENT_DISK);
         }
     }
@@ -359,7 +351,7 @@ public final class SnapshotWalks implements EnginePart {
         }
         SnapshotPace pace = SnapshotPace.of(present.heldBytes, present.budgetBytes);
         if (pace.isHurried()) {
-            hurry(present);
+            present.walk.hurry();
         }
         if (present.heldBytes > before && pace.delayNanos() > 0) {
             worker.pause(pace.delayNanos());

@@ -13,13 +13,11 @@ final class LinuxCalls {
     private static final int BEGIN_WRITING = 2;
     private static final int WRITE_AND_WAIT = 1 | 2 | 4;
     private static final int DONT_NEED = 4;
-    private static final int THIS_THREAD = 0;
 
     private static final CFunction OPEN = new CFunction("open");
     private static final CFunction CLOSE = new CFunction("close");
     private static final CFunction SYNC_FILE_RANGE = new CFunction("sync_file_range");
     private static final CFunction POSIX_FADVISE = new CFunction("posix_fadvise");
-    private static final CFunction SET_PRIORITY = new CFunction("setpriority");
 
     private LinuxCalls() {}
 
@@ -44,10 +42,5 @@ final class LinuxCalls {
     static void finishWriting(int descriptor, long from, long length) {
         SYNC_FILE_RANGE.call(descriptor, from, length, WRITE_AND_WAIT);
         POSIX_FADVISE.call(descriptor, from, length, DONT_NEED);
-    }
-
-    /// Lets all other threads go before the one that calls this. It can't be taken back without privileges.
-    static void lowerPriority(int nice) {
-        SET_PRIORITY.call(THIS_THREAD, THIS_THREAD, nice);
     }
 }

@@ -3,23 +3,16 @@ package io.redisreplicaset.datanode.persistence.disk;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 
-/// Each walk has a thread of its own, which begins with a low priority. Linux gives none back that was lowered: so
-/// where a walk is to hurry, another thread goes on with it.
+/// Each walk has a thread of its own, which ends with it.
 ///
-/// ```
-///   quiet thread: [ walk . . . . left ]
-///   another:                     [ goes on, at usual priority ]
-/// ```
+/// That thread has the priority of all others, and [gives way][#giveWay] by itself. A garbage collection can't begin
+/// before each thread that is in Java code has run once more: with `nice` 10 on busy processors the owner waited for
+/// that up to 45 ms.
 public final class WalkThreads implements WalkWorker {
-    /// Of the walk that is not in a hurry, as `nice` has it.
-    private static final int NICE = 10;
-
     /// Threads that wait for one that the disk doesn't let go of.
     private static final int MAX_THREADS = 4;
 
@@ -27,41 +20,29 @@ public final class WalkThreads implements WalkWorker {
     private final Semaphore leftWalks = new Semaphore(0);
     private final AtomicInteger threads = new AtomicInteger();
 
-    /// Of the owner: whether the walk that was begun last is to go on elsewhere.
-    private AtomicBoolean isToBeLeft = new AtomicBoolean();
-
     @Override
     public boolean begin(Walk walk) {
         if (threads.get() >= MAX_THREADS) {
             return false;
         }
-        AtomicBoolean ofThisOne = new AtomicBoolean();
-        isToBeLeft = ofThisOne;
-        start(walk, ofThisOne::get, true);
+        threads.incrementAndGet();
+        Thread _ = Thread.ofPlatform().daemon().name("snapshot-reader").start(() -> run(walk));
         return true;
     }
 
     @Override
-    public void hurry(Walk walk) {
-        isToBeLeft.set(true);
-        start(walk, () -> false, false);
+    @SuppressWarnings("ThreadPriorityCheck") // nothing depends on it but how long clients wait
+    public void giveWay() {
+        Thread.yield();
     }
 
-    private void start(Walk walk, BooleanSupplier leaves, boolean isQuiet) {
-        threads.incrementAndGet();
-        Thread _ = Thread.ofPlatform()
-                .daemon()
-                .name(isQuiet ? "snapshot-reader" : "snapshot-reader-2")
-                .start(() -> run(walk, leaves, isQuiet));
-    }
-
-    private void run(Walk walk, BooleanSupplier leaves, boolean isQuiet) {
-        if (isQuiet && SnapshotDisk.IS_LINUX) {
-            LinuxCalls.lowerPriority(NICE);
-        }
+    private void run(Walk walk) {
         turn.lock();
         try {
-            walk.goOn(leaves);
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = walk.step();
+            }
         } finally {
             turn.unlock();
             threads.decrementAndGet();

@@ -1,26 +1,23 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
 import java.io.IOException;
-import java.util.function.BooleanSupplier;
 
 /// Does long work over the data of an instant, so that their owner need not: one walk at a time, on a thread that
 /// may wait for the disk.
 public interface WalkWorker {
-    /// Work that another thread can go on with.
+    /// Work in steps.
     interface Walk {
-        /// Works until it is done, or until that is wished.
-        ///
-        /// @param isToBeLeft whether another thread waits to go on with it
-        void goOn(BooleanSupplier isToBeLeft);
+        /// @return whether there is another one
+        boolean step();
     }
 
-    /// Does the walk after those before it, and lets all other threads of the process go first.
+    /// Does the walk after those before it.
     ///
     /// @return false where too many wait already: try again
     boolean begin(Walk walk);
 
-    /// Goes on with a walk that was begun at the same priority as all others.
-    void hurry(Walk walk);
+    /// Within a walk: lets those run who wait for its processor.
+    void giveWay();
 
     /// Comes back when a thread has let go of a walk, or after so much time.
     ///

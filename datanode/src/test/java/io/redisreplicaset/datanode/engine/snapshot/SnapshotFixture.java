@@ -102,7 +102,7 @@ public final class SnapshotFixture {
     /// A snapshot of this instant.
     public byte[] snapshot(SnapshotFacts facts) {
         Collected target = new Collected();
-        walk(facts, core.keyspace().reader(), target).goOn(() -> false);
+        WalksInTurns.finish(walk(facts, core.keyspace().reader(), target));
         return target.bytes();
     }
 

@@ -114,7 +114,7 @@ final class SnapshotOfCommandsIT {
                 new WalksInTurns(_ -> {}),
                 () -> {});
         return () -> {
-            walk.goOn(() -> false);
+            WalksInTurns.finish(walk);
             assertThat(walk.end()).isEqualTo(new SnapshotWalk.End.Whole());
             return target.bytes();
         };

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
+import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Settings;
@@ -31,12 +32,6 @@ final class SnapshotWalkTest {
         KeyspaceReader instant =
                 new KeyspaceReader(node.core.keyspace().memory().beginSnapshot(BUDGET));
         return node.walk(SnapshotFacts.NONE, instant, target);
-    }
-
-    /// Lets a walk write so many blocks.
-    private static void goOn(SnapshotWalk walk, int blocks) {
-        int[] left = {blocks};
-        walk.goOn(() -> left[0]-- == 0);
     }
 
     @Test
@@ -147,7 +142,7 @@ final class SnapshotWalkTest {
                 for (int i = random.nextInt(500); i > 0; i--) {
                     busy.change(random);
                 }
-                goOn(walk, 1);
+                walk.step();
             }
             busy.core.keyspace().memory().endSnapshot();
 
@@ -164,16 +159,16 @@ final class SnapshotWalkTest {
     }
 
     @Test
-    void is_left_between_two_blocks_and_goes_on_from_there() {
+    void writes_a_block_a_step() {
         fill();
         Collected target = new Collected();
         SnapshotWalk walk = begin(node, target);
-        goOn(walk, 2);
+        WalksInTurns.write(walk, 2);
         assertThat(walk.stage()).isEqualTo(Stage.READING);
         assertThat(walk.keysWritten()).isBetween(2000L, 19_000L);
         assertThat(target.bytes().length).isBetween(500_000, 600_000);
 
-        walk.goOn(() -> false);
+        WalksInTurns.finish(walk);
 
         assertThat(walk.stage()).isEqualTo(Stage.OVER);
         assertThat(walk.end()).isEqualTo(new End.Whole());
@@ -185,11 +180,11 @@ final class SnapshotWalkTest {
     void a_long_value_goes_out_in_pieces() {
         node.set(0, "long", "x".repeat(3_000_000));
         SnapshotWalk walk = begin(node, new Collected());
-        goOn(walk, 1);
+        WalksInTurns.write(walk, 1);
         assertThat(walk.stage()).isEqualTo(Stage.READING);
-        assertThat(walk.steps()).isEqualTo(1);
-        walk.goOn(() -> false);
-        assertThat(walk.steps()).isGreaterThan(10);
+        assertThat(walk.progress()).isEqualTo(1);
+        WalksInTurns.finish(walk);
+        assertThat(walk.progress()).isGreaterThan(10);
     }
 
     @Test
@@ -197,9 +192,9 @@ final class SnapshotWalkTest {
         fill();
         Collected target = new Collected();
         SnapshotWalk walk = begin(node, target);
-        goOn(walk, 1);
+        WalksInTurns.write(walk, 1);
         node.core.keyspace().memory().endSnapshot();
-        walk.goOn(() -> false);
+        WalksInTurns.finish(walk);
         assertThat(walk.end()).isEqualTo(new End.Ended());
         assertThat(target.calls).containsExactly("begin", "discard");
     }
@@ -209,7 +204,7 @@ final class SnapshotWalkTest {
         Collected target = new Collected();
         SnapshotWalk walk = begin(node, target);
         walk.cancel();
-        walk.goOn(() -> false);
+        WalksInTurns.finish(walk);
         assertThat(walk.stage()).isEqualTo(Stage.OVER);
         assertThat(walk.end()).isEqualTo(new End.Ended());
         assertThat(target.bytes()).isEmpty();
@@ -225,7 +220,7 @@ final class SnapshotWalkTest {
                 throw full;
             }
         });
-        walk.goOn(() -> false);
+        WalksInTurns.finish(walk);
         assertThat(walk.end()).isEqualTo(new End.Refused(full));
     }
 
@@ -236,11 +231,11 @@ final class SnapshotWalkTest {
         SnapshotWalk walk = begin(node, new Collected());
         walk.keyDelay(3_000_000_000L);
         long before = node.clock.nanos();
-        walk.goOn(() -> false);
+        WalksInTurns.finish(walk);
         assertThat(node.clock.nanos() - before).isBetween(6_000_000_000L, 6_100_000_000L);
         // Short naps: it has to notice when that is taken back, and when it is cancelled.
         assertThat(node.walks.longestPauseNanos).isEqualTo(10_000_000);
-        assertThat(walk.steps()).isGreaterThan(600);
+        assertThat(walk.progress()).isGreaterThan(600);
     }
 
     private static StoredKey entry(Database database, String key) {

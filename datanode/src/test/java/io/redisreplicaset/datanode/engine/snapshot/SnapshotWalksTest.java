@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -131,8 +133,24 @@ final class SnapshotWalksTest {
         assertThat(disk.walks.mayBegin(node.clock.nanos())).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, true", "3, false"})
+    void the_reader_gives_way_to_clients_until_a_quarter_of_the_budget_is_spent(int part, boolean givesWay) {
+        long budget = 30_000_000;
+        SnapshotWalks walks = new SnapshotWalks(node.core, disk.disk, node.walks, task -> {}, () -> budget);
+        walks.serve(one);
+        node.set(0, "large", "x".repeat((int) (budget / part)));
+        walks.begin(SnapshotFacts.NONE);
+        node.set(0, "large", "small");
+        walks.endOfTurn(node.clock.nanos());
+
+        node.walks.runSome(1);
+
+        assertThat(node.walks.timesGivenWay > 0).isEqualTo(givesWay);
+    }
+
     @Test
-    void as_the_budget_fills_the_reader_hurries_and_then_turns_that_write_are_drawn_out() {
+    void as_the_budget_fills_turns_that_write_are_drawn_out() {
         long budget = 300_000;
         SnapshotWalks walks = new SnapshotWalks(node.core, disk.disk, node.walks, task -> {}, () -> budget);
         walks.serve(one);
@@ -142,7 +160,6 @@ final class SnapshotWalksTest {
             long held = node.core.keyspace().memory().heldBySnapshot();
             node.walks.longestPauseNanos = 0;
             walks.endOfTurn(node.clock.nanos());
-            assertThat(node.walks.hurries).isEqualTo(held > budget / 4 ? 1 : 0);
             if (held <= budget / 2) {
                 assertThat(node.walks.longestPauseNanos).isZero();
             } else if (held > helds.getLast()) {

@@ -1,12 +1,16 @@
 package io.redisreplicaset.datanode.persistence.disk;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +19,12 @@ final class WalkThreadsTest {
 
     private final WalkThreads threads = new WalkThreads();
     private final List<String> done = new CopyOnWriteArrayList<>();
+
+    /// The last step of a walk.
+    private boolean endWith(String what) {
+        done.add(what);
+        return false;
+    }
 
     private void await(BooleanSupplier condition) throws IOException {
         while (!condition.getAsBoolean()) {
@@ -25,46 +35,41 @@ final class WalkThreadsTest {
     @Test
     void walks_one_after_the_other() throws IOException {
         CountDownLatch isSecondThere = new CountDownLatch(1);
-        threads.begin(_ -> {
+        threads.begin(() -> {
             awaitLatch(isSecondThere);
-            done.add("one");
+            return endWith("one");
         });
-        threads.begin(_ -> done.add("two"));
+        threads.begin(() -> endWith("two"));
         isSecondThere.countDown();
         await(() -> done.size() == 2);
         assertThat(done).containsExactlyInAnyOrder("one", "two");
     }
 
+    /// The owner waits for each thread of the JVM at each garbage collection.
     @Test
-    void another_thread_goes_on_with_a_walk_that_is_to_hurry() throws IOException {
-        AtomicBoolean isOver = new AtomicBoolean();
-        CountDownLatch hasBegun = new CountDownLatch(1);
-        WalkWorker.Walk walk = isToBeLeft -> {
-            done.add(Thread.currentThread().getName());
-            hasBegun.countDown();
-            if (done.size() == 1) {
-                while (!isToBeLeft.getAsBoolean()) {
-                    Thread.onSpinWait();
-                }
-            } else {
-                assertThat(isToBeLeft.getAsBoolean()).isFalse();
-                isOver.set(true);
-            }
-        };
-        threads.begin(walk);
-        awaitLatch(hasBegun);
-        threads.hurry(walk);
-        await(isOver::get);
-        assertThat(done).containsExactly("snapshot-reader", "snapshot-reader-2");
+    @EnabledOnOs(OS.LINUX)
+    void a_walk_has_the_priority_of_the_owner() throws IOException {
+        threads.begin(() -> endWith(niceness()));
+        await(() -> !done.isEmpty());
+        assertThat(done).containsExactly(niceness());
+    }
+
+    private static String niceness() {
+        try {
+            String stat = Files.readString(Path.of("/proc/thread-self/stat"));
+            return stat.substring(stat.lastIndexOf(')')).split(" ", -1)[17];
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     @Test
     void refuses_more_where_one_hangs() throws IOException {
         CountDownLatch answers = new CountDownLatch(1);
         int begun = 0;
-        while (threads.begin(_ -> {
+        while (threads.begin(() -> {
             awaitLatch(answers);
-            done.add("done");
+            return endWith("done");
         })) {
             begun++;
         }

@@ -15,7 +15,7 @@ public final class WalksInTurns implements WalkWorker {
     /// No thread is left for another one.
     public boolean isFull;
 
-    public int hurries;
+    public int timesGivenWay;
     public long longestPauseNanos;
 
     /// @param timePasses for so many nanoseconds
@@ -29,8 +29,8 @@ public final class WalksInTurns implements WalkWorker {
     }
 
     @Override
-    public void hurry(Walk walk) {
-        hurries++;
+    public void giveWay() {
+        timesGivenWay++;
     }
 
     @Override
@@ -48,14 +48,26 @@ public final class WalksInTurns implements WalkWorker {
     /// Does all walks to their ends.
     public void run() {
         for (Walk walk = hangs ? null : walks.poll(); walk != null; walk = walks.poll()) {
-            walk.goOn(() -> false);
+            finish(walk);
         }
     }
 
     /// Lets the first walk write so many blocks.
     public void runSome(int blocks) {
-        Walk walk = walks.element();
-        int[] left = {blocks};
-        walk.goOn(() -> left[0]-- == 0);
+        write(walks.element(), blocks);
+    }
+
+    /// Lets a walk that has not begun write so many blocks.
+    public static void write(Walk walk, int blocks) {
+        for (int step = 0; step <= blocks; step++) {
+            walk.step();
+        }
+    }
+
+    public static void finish(Walk walk) {
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = walk.step();
+        }
     }
 }
