@@ -1,5 +1,8 @@
 package io.redisreplicaset.datanode.memory;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import io.redisreplicaset.datanode.linux.CFunction;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -19,6 +22,9 @@ final class LinuxMemory {
 
     /// What addresses are aligned to: a huge page.
     private static final long ALIGNMENT = 2L << 20;
+
+    private static final Path OVERCOMMIT = Path.of("/proc/sys/vm/overcommit_memory");
+    private static final String NEVER_OVERCOMMIT = "2";
 
     private static final CFunction MMAP = new CFunction("mmap");
     private static final CFunction MUNMAP = new CFunction("munmap");
@@ -55,6 +61,15 @@ final class LinuxMemory {
     private static void unmap(long address, long length) {
         if (MUNMAP.call(address, length).asInt() != 0) {
             throw new IllegalStateException("munmap of " + length + " bytes failed");
+        }
+    }
+
+    /// Whether addresses that are open cost nothing as long as they are not written to.
+    static boolean overcommits() {
+        try {
+            return !Files.readAllLines(OVERCOMMIT).contains(NEVER_OVERCOMMIT);
+        } catch (IOException unknown) {
+            return false;
         }
     }
 

@@ -8,11 +8,13 @@ import java.util.concurrent.TimeUnit;
 
 /// Addresses from Linux, without memory behind them until they are written to.
 ///
-/// They are reserved without any right of access, which no overcommit mode charges, and opened in steps: a system
-/// that never overcommits (`vm.overcommit_memory` 2) charges what is open.
+/// They are reserved without any right of access, which no overcommit mode charges. A system that never overcommits
+/// (`vm.overcommit_memory` 2) charges what is open, so there they are opened in steps. Elsewhere all are opened at once:
+/// each step waits for the kernel's lock on the addresses, which the page maker may hold for 20 ms.
 final class MappedReservation implements Reservation {
     private final Arena arena = Arena.ofShared();
     private final MemorySegment segment;
+    private final boolean isAllOpen;
 
     /// One thread, for as long as the data grow. Pages that it does not get to are made by their first write.
     private final ThreadPoolExecutor pageMaker = new ThreadPoolExecutor(
@@ -24,9 +26,20 @@ final class MappedReservation implements Reservation {
             Thread.ofPlatform().daemon().name("page-maker").factory(),
             new ThreadPoolExecutor.DiscardOldestPolicy());
 
-    MappedReservation(long bytes) {
+    /// @param overcommits whether the system does
+    MappedReservation(long bytes, boolean overcommits) {
         requireFitting(LinuxMemory.pageSize());
         this.segment = LinuxMemory.reserve(bytes, arena);
+        this.isAllOpen = overcommits && opens(segment);
+    }
+
+    private static boolean opens(MemorySegment all) {
+        try {
+            LinuxMemory.open(all);
+            return true;
+        } catch (MemoryRefusedException _) {
+            return false; // `ulimit -d` counts what is open, too
+        }
     }
 
     /// What is opened and given back are whole spans, and must be whole pages.
@@ -44,7 +57,9 @@ final class MappedReservation implements Reservation {
 
     @Override
     public void open(long offset, long length) {
-        LinuxMemory.open(segment.asSlice(offset, length));
+        if (!isAllOpen) {
+            LinuxMemory.open(segment.asSlice(offset, length));
+        }
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.lang.foreign.MemorySegment;
 
 /// A stretch of addresses. All calls but [#segment] come from the owner.
 interface Reservation extends AutoCloseable {
-    /// All of it. What is not opened must not be touched: that would end the process.
+    /// All of it. What is not opened must not be touched: that may end the process.
     MemorySegment segment();
 
     /// Makes addresses usable. They hold 0.
@@ -23,7 +23,7 @@ interface Reservation extends AutoCloseable {
     void close();
 
     static Reservation of(long bytes) {
-        return isMapped() ? new MappedReservation(bytes) : new ArenaReservation(bytes);
+        return isMapped() ? new MappedReservation(bytes, LinuxMemory.overcommits()) : new ArenaReservation(bytes);
     }
 
     /// Whether this system is Linux.

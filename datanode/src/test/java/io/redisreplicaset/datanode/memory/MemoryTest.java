@@ -194,7 +194,7 @@ final class MemoryTest {
         private final BitSet madeAhead = new BitSet();
 
         StrictSystem(long bytes) {
-            addresses = Reservation.of(bytes);
+            addresses = Reservation.isMapped() ? new MappedReservation(bytes, false) : Reservation.of(bytes);
         }
 
         private static void requireWholePages(long offset, long length) {
