@@ -49,7 +49,9 @@ public enum CommandFlag {
     /// Is refused while saving fails, so that whoever looks after the node takes it for ill.
     TELLS_HEALTH,
     /// Runs a script, which may read, write and take long.
-    RUNS_SCRIPT;
+    RUNS_SCRIPT,
+    /// A script may call it in spite of [#NOSCRIPT] after `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
+    DEBUGS_SCRIPTS;
 
     static {
         if (values().length > Integer.SIZE) {
@@ -75,7 +77,8 @@ public enum CommandFlag {
                     SUBSCRIBED,
                     CHANGES_ROLE,
                     TELLS_HEALTH,
-                    RUNS_SCRIPT -> false;
+                    RUNS_SCRIPT,
+                    DEBUGS_SCRIPTS -> false;
             default -> true;
         };
     }

@@ -114,7 +114,7 @@ final class ScriptRun implements ScriptHost {
         if (!spec.takes(request.count())) {
             throw new ErrorReply("ERR Wrong number of args calling Redis command from script");
         }
-        if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && isForDebugging(spec))) {
+        if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && spec.has(CommandFlag.DEBUGS_SCRIPTS))) {
             throw new ErrorReply("ERR This Redis command is not allowed from script");
         }
         core.access().requireInScript(caller, spec, request);
@@ -145,10 +145,6 @@ final class ScriptRun implements ScriptHost {
         if (!beganWithMemory && spec.has(CommandFlag.DENYOOM)) {
             throw ErrorReply.outOfMemory();
         }
-    }
-
-    private static boolean isForDebugging(CommandSpec spec) {
-        return spec.name().equals("debug") || spec.name().equals("client|list");
     }
 
     @Override
