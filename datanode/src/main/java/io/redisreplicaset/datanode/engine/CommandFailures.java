@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.Node;
 import io.redisreplicaset.datanode.command.Transaction;
+import io.redisreplicaset.datanode.resp.Request;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +33,14 @@ final class CommandFailures {
     }
 
     /// Counts an error, and remembers it where the command came from upstream.
-    void note(Client client, String command, String error) {
+    ///
+    /// @param spec null where the request names no command
+    void note(Client client, @Nullable CommandSpec spec, Request request, String error) {
         node.stats().failedWith(error);
         if (client.isUpstream() && unapplied == null) {
-            unapplied = new UnappliedCommand(command, error);
+            unapplied = spec == null
+                    ? new UnappliedCommand(CommandLookup.nameIn(request), error)
+                    : new UnappliedCommand(spec, error);
         }
     }
 
@@ -76,7 +81,7 @@ final class CommandFailures {
     /// Answers a command that has begun to run: the error replaces what it has replied behind `replyMark`.
     void fail(Invocation in, int replyMark, String error) {
         in.spec().stats().failed();
-        note(in.client(), in.spec().name(), error);
+        note(in.client(), in.spec(), in.request(), error);
         in.reply().failBehind(replyMark, error);
         if (in.changes().areToldByRequest() && !in.client().isUpstream()) {
             failedHalfway(in, error);

@@ -182,7 +182,7 @@ final class Dispatcher {
                 commit(client, spec, spoken, replyMark);
             }
         } catch (ErrorReply refused) {
-            failures.note(client, spec == null ? CommandLookup.nameIn(request) : spec.name(), refused.text());
+            failures.note(client, spec, request, refused.text());
             failures.refuse(client, spec, refused, spoken, replyMark);
         }
         if (!isMuted && client.replyMode() != Client.ReplyMode.ON) {
@@ -441,7 +441,7 @@ final class Dispatcher {
             int mark = exec.reply().length();
             ErrorReply denied = node.access().denialOfQueued(client, queued.spec(), queued.request());
             if (denied != null) {
-                failures.note(client, queued.spec().name(), denied.text());
+                failures.note(client, queued.spec(), queued.request(), denied.text());
                 exec.reply().failBehind(mark, denied.text());
                 continue;
             }

@@ -1,12 +1,15 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.command.CommandFlag;
+import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.text.Ascii;
 
 /// A command of the history that failed here, although the node that it comes from could run it.
 ///
 /// @param name in lower case, such as `incr` or `client|kill`
 /// @param error the reply that it would have got, without its leading `-`
-public record UnappliedCommand(String name, String error) {
+/// @param isMessage a message to subscribers, and no data: this node holds all that its upstream holds without it
+public record UnappliedCommand(String name, String error, boolean isMessage) {
     /// What follows in an error about an unknown command: keys and values, which are for nobody's log or Event.
     private static final String ARGUMENTS = ", with args beginning with:";
 
@@ -14,9 +17,13 @@ public record UnappliedCommand(String name, String error) {
         name = Ascii.lowerCase(name);
     }
 
-    /// A message to subscribers, and no data: this node holds all that its upstream holds without it.
-    public boolean isMessage() {
-        return name.equals("publish") || name.equals("spublish");
+    /// One that is known only by its name, and so is taken for a change of the data.
+    public UnappliedCommand(String name, String error) {
+        this(name, error, false);
+    }
+
+    UnappliedCommand(CommandSpec spec, String error) {
+        this(spec.name(), error, spec.has(CommandFlag.PUBSUB) && spec.has(CommandFlag.MAY_REPLICATE));
     }
 
     /// Goes on after "this node".
