@@ -111,18 +111,5 @@ public abstract sealed class Compound permits HashValue, ListValue, SetValue, So
     public abstract long compact(long from);
 
     /// Whether it is so large that it is moved and freed in slices.
-    public final boolean isLarge() {
-        return switch (encoding) {
-            case LIST, SET, HASH, EXPIRING_HASH, SORTED_SET, STREAM -> true;
-            case INT,
-                    EMBSTR,
-                    RAW,
-                    SHORT_LIST,
-                    NUMBER_SET,
-                    SHORT_SET,
-                    SHORT_HASH,
-                    SHORT_EXPIRING_HASH,
-                    SHORT_SORTED_SET -> false;
-        };
-    }
+    public abstract boolean isLarge();
 }

@@ -65,7 +65,7 @@ public enum Encoding {
 
     /// Whether it is of a hash of which some fields expire.
     public boolean hasFieldTimes() {
-        return code >= SHORT_EXPIRING_HASH.code;
+        return this == SHORT_EXPIRING_HASH || this == EXPIRING_HASH;
     }
 
     /// What TYPE answers.

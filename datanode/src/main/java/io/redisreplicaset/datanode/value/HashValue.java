@@ -345,6 +345,11 @@ public final class HashValue extends Compound {
     }
 
     @Override
+    public boolean isLarge() {
+        return !isPacked();
+    }
+
+    @Override
     public long compact(long from) {
         if (hasTimes()) {
             return new ExpiringFields(this).compact(from, A_SLICE);

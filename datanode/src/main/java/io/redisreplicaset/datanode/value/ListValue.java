@@ -325,6 +325,11 @@ public final class ListValue extends Compound {
     }
 
     @Override
+    public boolean isLarge() {
+        return !isPacked();
+    }
+
+    @Override
     public long compact(long from) {
         if (isPacked()) {
             lies(Encoding.SHORT_LIST, row().compact());

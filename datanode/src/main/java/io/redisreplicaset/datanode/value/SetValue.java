@@ -216,6 +216,11 @@ public final class SetValue extends Compound {
     }
 
     @Override
+    public boolean isLarge() {
+        return encoding() == Encoding.SET;
+    }
+
+    @Override
     public long compact(long from) {
         switch (encoding()) {
             case NUMBER_SET -> lies(Encoding.NUMBER_SET, numbers().compact());

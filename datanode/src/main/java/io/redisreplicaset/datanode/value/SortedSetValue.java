@@ -366,6 +366,11 @@ public final class SortedSetValue extends Compound {
     }
 
     @Override
+    public boolean isLarge() {
+        return !isPacked();
+    }
+
+    @Override
     public long compact(long from) {
         if (isPacked()) {
             lies(Encoding.SHORT_SORTED_SET, row().compact());

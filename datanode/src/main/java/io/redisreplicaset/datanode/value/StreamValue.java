@@ -229,6 +229,11 @@ public final class StreamValue extends Compound {
     }
 
     @Override
+    public boolean isLarge() {
+        return true;
+    }
+
+    @Override
     public long compact(long from) {
         if (from == 0 && memory.isSparse(root())) {
             lies(Encoding.STREAM, memory.move(root()));

@@ -26,8 +26,9 @@
 ///
 /// A type's digest and its form in a dump are not in its class: they are made of an [ElementWalk], which the snapshot's
 /// thread may hold, while only the owner may hold a [Compound]. To add a type, add its [Encoding] and follow the
-/// compiler to the switches that have no `default`: [Compound], [ElementWalk], `DatasetDigest` in `keyspace`, and
-/// `ValueFormats` in `persistence.rdb`, whose `FilledValue` makes one of a dump.
+/// compiler to the switches that have no `default`: [Compound], [ElementWalk], `DatasetDigest` in `keyspace`,
+/// `CommandWriter` in `persistence.aof`, and `ValueFormats` in `persistence.rdb`, whose `FilledValue` makes one of a
+/// dump.
 @NullMarked
 package io.redisreplicaset.datanode.value;
 
