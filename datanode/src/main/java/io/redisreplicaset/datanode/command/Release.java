@@ -13,4 +13,9 @@ public final class Release {
         String version = Release.class.getPackage().getImplementationVersion();
         return version == null ? "dev" : version;
     }
+
+    /// Hex digits that follow from [#ours] alone: a release is the same bytes whenever it is built.
+    public static String buildId() {
+        return Integer.toHexString(ours().hashCode());
+    }
 }

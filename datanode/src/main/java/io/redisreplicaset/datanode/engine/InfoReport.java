@@ -22,9 +22,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /// INFO: sections of `name:value` lines, in Redis's order.
-///
-/// What Redis tells of how it was compiled is not there: `redis_build_id`, `gcc_version` and `atomicvar_api`;
-/// `rrs_version` and `java_version` stand for it.
 public final class InfoReport {
     private static final List<String> DEFAULT_SECTIONS = List.of(
             "server",
@@ -164,6 +161,7 @@ public final class InfoReport {
         lines.add("redis_version", Release.REDIS_COMPATIBLE)
                 .add("redis_git_sha1", "00000000")
                 .add("redis_git_dirty", 0)
+                .add("redis_build_id", Release.buildId())
                 .add("rrs_version", Release.ours())
                 .add("redis_mode", "standalone")
                 .add(
@@ -171,6 +169,8 @@ public final class InfoReport {
                         System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
                                 + System.getProperty("os.arch"))
                 .add("arch_bits", 64)
+                .add("atomicvar_api", "java.util.concurrent.atomic")
+                .add("gcc_version", "0.0.0") // as of a Redis that GCC has not compiled
                 .add("java_version", Runtime.version().toString())
                 .add("process_id", ProcessHandle.current().pid())
                 .add("run_id", core.runId())

@@ -19,8 +19,12 @@ final class ReplicaIT {
     Path folder = Path.of("");
 
     private static List<String> fields(Server server) {
+        return fields(server, "replication");
+    }
+
+    private static List<String> fields(Server server, String section) {
         try (Jedis client = server.client()) {
-            return client.info("replication")
+            return client.info(section)
                     .lines()
                     .filter(line -> !line.isBlank())
                     .map(line -> line.replaceAll(":.*", ""))
@@ -64,6 +68,17 @@ final class ReplicaIT {
             redisReplica.awaitInfo("master_link_status", "down");
             nodeReplica.awaitInfo("master_link_status", "down");
             assertThat(fields(nodeReplica)).isEqualTo(fields(redisReplica));
+        }
+    }
+
+    @Test
+    void info_lacks_no_field_of_a_real_server_in_any_section() throws IOException {
+        String[] withFile = {"--appendonly", "yes"};
+        try (Server redis = Program.REDIS.start(folder, "redis", withFile);
+                Server node = Program.NODE.start(folder, "node", withFile)) {
+            for (String section : List.of("server", "clients", "memory", "persistence", "stats", "cpu", "cluster")) {
+                assertThat(fields(node, section)).as(section).containsAll(fields(redis, section));
+            }
         }
     }
 
