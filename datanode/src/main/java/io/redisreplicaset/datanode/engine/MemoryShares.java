@@ -13,8 +13,9 @@ package io.redisreplicaset.datanode.engine;
 ///
 /// @param systemBytes what the machine, or the container, has for this process
 /// @param heapBytes `-Xmx`
-/// @param bufferBytes `-XX:MaxDirectMemorySize`: the backlog, and what clients are sent; 0 while nobody has said
-public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
+/// @param bufferBytes `-XX:MaxDirectMemorySize`: the backlog, and what clients are sent
+/// @param knowsJvmLimits false only for [#withoutJvmLimits]
+public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes, boolean knowsJvmLimits) {
     /// Code, classes, stacks, and what the collector needs.
     static final long JVM_BYTES = 96L << 20;
 
@@ -32,19 +33,36 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// However large the heap was chosen, the data gets something.
     private static final int LEAST_PART = 8;
 
+    public MemoryShares {
+        if (knowsJvmLimits && (heapBytes <= 0 || bufferBytes <= 0)) {
+            throw new IllegalArgumentException(
+                    "wanted a heap and buffers, got " + heapBytes + " and " + bufferBytes + " bytes");
+        }
+    }
+
+    public MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
+        this(systemBytes, heapBytes, bufferBytes, true);
+    }
+
+    /// Until the process has told the size of its heap and its buffers: nothing that passes them has a limit, and the
+    /// data have no [#ceilingBytes].
+    static MemoryShares withoutJvmLimits(long systemBytes) {
+        return new MemoryShares(systemBytes, 0, 0, false);
+    }
+
     /// All that may wait for replicas, or in the backlog.
     public long outputBytes() {
-        return bufferBytes == 0 ? Long.MAX_VALUE : bufferBytes / 2;
+        return knowsJvmLimits ? bufferBytes / 2 : Long.MAX_VALUE;
     }
 
     /// All that may wait for clients. With [#outputBytes] it leaves an eighth of the buffers for the allocator's holes.
     long clientOutputBytes() {
-        return bufferBytes == 0 ? Long.MAX_VALUE : bufferBytes / 8 * 3;
+        return knowsJvmLimits ? bufferBytes / 8 * 3 : Long.MAX_VALUE;
     }
 
     /// The largest value that may come in or go out: it passes the heap and the buffers whole.
     public long valueBytes() {
-        return bufferBytes == 0 ? Long.MAX_VALUE : Math.min(heapBytes, bufferBytes) / 4;
+        return knowsJvmLimits ? Math.min(heapBytes, bufferBytes) / 4 : Long.MAX_VALUE;
     }
 
     /// What one request may add to a collection. Elements are encoded, popped and moved on the heap, in more copies
@@ -61,14 +79,14 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
 
     /// The largest reply: it is made on the heap and sent from the buffers.
     public int replyBytes() {
-        long most = bufferBytes == 0 ? Integer.MAX_VALUE : Math.min(heapBytes, bufferBytes) / 3;
+        long most = knowsJvmLimits ? Math.min(heapBytes, bufferBytes) / 3 : Integer.MAX_VALUE;
         return (int) Math.min(MOST_REPLY_BYTES, most);
     }
 
     /// What the changes of one script or transaction may take of the heap, here and on a replica, which keeps all of
     /// them until the last has come.
     long changesBytes() {
-        return bufferBytes == 0 ? Long.MAX_VALUE : Math.max(LEAST_CHANGES_BYTES, Math.min(heapBytes, bufferBytes) / 2);
+        return knowsJvmLimits ? Math.max(LEAST_CHANGES_BYTES, Math.min(heapBytes, bufferBytes) / 2) : Long.MAX_VALUE;
     }
 
     /// The same while requests that wait take so much of the heap: the two can't both have half of it.
@@ -97,7 +115,7 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes) {
     /// The hard limit, at which a running request gets `-OOM`. A request that adds no more than it brings never gets
     /// here. What is above [#takenBytes] is borrowed from the heap and the buffers, which are seldom full.
     long ceilingBytes(long maxDataBytes) {
-        return bufferBytes == 0 ? Long.MAX_VALUE : takenBytes(maxDataBytes) + changesBytes();
+        return knowsJvmLimits ? takenBytes(maxDataBytes) + changesBytes() : Long.MAX_VALUE;
     }
 
     /// What a snapshot may hold of the memory that changes while it runs.

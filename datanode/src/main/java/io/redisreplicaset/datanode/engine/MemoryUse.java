@@ -17,7 +17,7 @@ public final class MemoryUse {
     private final Memory memory;
     private final ReplicationStream stream;
     private final ClientRegistry clients;
-    private MemoryShares shares = new MemoryShares(0, 0, 0);
+    private MemoryShares shares = MemoryShares.withoutJvmLimits(0);
     private long maxBytes;
     private long mostCompactedBytes;
     private long clientBytes;
@@ -31,7 +31,7 @@ public final class MemoryUse {
         this.stream = stream;
         this.clients = clients;
         this.startupBytes = memory.usedBytes();
-        shares(new MemoryShares(memory.capacity(), 0, 0));
+        shares(MemoryShares.withoutJvmLimits(memory.capacity()));
     }
 
     /// Notes what the process may use. It can change while it runs.

@@ -180,7 +180,7 @@ final class EvictionTest {
             client.send("SET small:" + i + " " + "x".repeat(100));
         }
         limit("noeviction", 0);
-        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+        node.core.memoryUse().shares(MemoryShares.withoutJvmLimits(8));
         for (int i = 0; i < 20_000; i++) {
             if (i % 10 != 0) {
                 client.send("DEL small:" + i);
@@ -202,7 +202,7 @@ final class EvictionTest {
     @Test
     void a_snapshot_gives_way_before_a_write_is_refused_for_what_it_holds() {
         limit("allkeys-lru", 8 << 20);
-        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+        node.core.memoryUse().shares(MemoryShares.withoutJvmLimits(8));
         Memory memory = node.core.keyspace().memory();
         fill(0, 4_000);
         // What a snapshot is granted while there is little data, which then grow.
@@ -219,7 +219,7 @@ final class EvictionTest {
     @ValueSource(ints = {33_000, 70_000})
     void a_cache_of_values_that_leave_half_a_span_empty_goes_on_evicting(int length) {
         limit("allkeys-lru", 4 << 20);
-        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+        node.core.memoryUse().shares(MemoryShares.withoutJvmLimits(8));
 
         for (int i = 0; i < 200; i++) {
             assertThat(client.send("SET key:" + i + " " + "x".repeat(length))).isEqualTo("+OK");
@@ -307,7 +307,7 @@ final class EvictionTest {
     void a_snapshot_goes_on_where_the_data_alone_are_too_many() {
         fill(0, 4_000);
         limit("noeviction", -3_000_000);
-        node.core.memoryUse().shares(new MemoryShares(8, 8, 0));
+        node.core.memoryUse().shares(MemoryShares.withoutJvmLimits(8));
         node.core.keyspace().memory().beginSnapshot(8 << 20);
 
         assertThat(client.send("SET new value")).isEqualTo(OOM);

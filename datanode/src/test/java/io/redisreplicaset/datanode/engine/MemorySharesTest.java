@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,15 @@ final class MemorySharesTest {
         assertThat(pod.snapshotBytes(pod.dataBytes(), 16 * MB)).isEqualTo(2700 * MB);
         assertThat(pod.snapshotBytes(pod.dataBytes(), pod.dataBytes() / 10 * 11))
                 .isEqualTo(pod.snapshotBytes(pod.dataBytes()));
+    }
+
+    @Test
+    void limits_are_lifted_only_by_saying_so() {
+        MemoryShares unknown = MemoryShares.withoutJvmLimits(1024 * MB);
+
+        assertThat(unknown.valueBytes()).isEqualTo(Long.MAX_VALUE);
+        assertThat(unknown.ceilingBytes(MB)).isEqualTo(Long.MAX_VALUE);
+        assertThatIllegalArgumentException().isThrownBy(() -> new MemoryShares(1024 * MB, 200 * MB, 0));
     }
 
     @Test
