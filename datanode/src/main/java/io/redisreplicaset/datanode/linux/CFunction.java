@@ -26,6 +26,10 @@ public final class CFunction {
                     FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
                     Linker.Option.captureCallState("errno"));
 
+    /// Not allocated for each call: `malloc` waits while the JVM trims the C heap, which was seen to take 56 ms.
+    private static final ThreadLocal<MemorySegment> STATE =
+            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(CALL_STATE));
+
     /// @param errno means something only where the function has failed
     public record Result(long asLong, int errno) {
         /// For a function that returns an `int`: it leaves anything in the upper half.
@@ -42,8 +46,8 @@ public final class CFunction {
 
     public Result call(long... arguments) {
         long[] six = Arrays.copyOf(arguments, REGISTERS);
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(CALL_STATE);
+        MemorySegment state = STATE.get();
+        try {
             long result = (long) CALL.invokeExact(address, state, six[0], six[1], six[2], six[3], six[4], six[5]);
             return new Result(result, state.get(JAVA_INT, ERRNO));
         } catch (RuntimeException | Error unchecked) {
