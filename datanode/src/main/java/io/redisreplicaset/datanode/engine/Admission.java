@@ -85,7 +85,7 @@ final class Admission {
         if (needsEndOfLoad(flags) && !waitsThroughLoad(client)) {
             throw ErrorReply.loading();
         }
-        if (client.isReplica() && flags.isData()) {
+        if ((client.isReplica() || client.isMonitor()) && flags.isData()) {
             client.lastCommand(spec); // the log names it
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }

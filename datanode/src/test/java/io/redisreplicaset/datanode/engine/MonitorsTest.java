@@ -32,6 +32,12 @@ final class MonitorsTest {
     }
 
     @Test
+    void a_monitor_has_no_access_to_keys() {
+        assertThat(monitor.send("SET key value")).isEqualTo("-ERR Replica can't interact with the keyspace");
+        assertThat(monitor.send("GET key")).isEqualTo("-ERR Replica can't interact with the keyspace");
+    }
+
+    @Test
     void bytes_that_are_no_text_are_escaped() {
         client.send(new byte[][] {
             "SET".getBytes(StandardCharsets.US_ASCII),

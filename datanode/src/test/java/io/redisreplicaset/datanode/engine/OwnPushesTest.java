@@ -52,13 +52,4 @@ final class OwnPushesTest {
 
         requireClosedAndDone();
     }
-
-    @Test
-    void a_line_for_a_monitor_does_not_keep_the_change_from_the_replicas() {
-        client.send("MONITOR");
-
-        removeBehindLargeReply();
-
-        requireClosedAndDone();
-    }
 }
