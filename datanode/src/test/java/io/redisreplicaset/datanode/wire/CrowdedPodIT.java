@@ -31,7 +31,7 @@ final class CrowdedPodIT {
 
     private NodeProcess node(String... directives) throws IOException {
         return NodeProcess.serving(Wish.in(folder, directives)
-                .withJvmOptions("-Xmx51m", "-Xmn8m", "-XX:MaxDirectMemorySize=51m", "-XX:+ExitOnOutOfMemoryError"));
+                .withJvmOptions("-Xmx51m", "-XX:MaxDirectMemorySize=51m", "-XX:+ExitOnOutOfMemoryError"));
     }
 
     private Wire connect(NodeProcess node) {

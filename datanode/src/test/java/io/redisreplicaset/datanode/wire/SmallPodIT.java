@@ -31,7 +31,7 @@ final class SmallPodIT {
                         "0",
                         "--slowlog-log-slower-than",
                         "0")
-                .withJvmOptions("-Xmx51m", "-Xmn8m", "-XX:MaxDirectMemorySize=51m", "-XX:+ExitOnOutOfMemoryError"));
+                .withJvmOptions("-Xmx51m", "-XX:MaxDirectMemorySize=51m", "-XX:+ExitOnOutOfMemoryError"));
     }
 
     private void assertReplicated(Consumer<Wire> writes) throws IOException {
