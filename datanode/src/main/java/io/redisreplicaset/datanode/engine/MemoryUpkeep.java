@@ -40,7 +40,8 @@ final class MemoryUpkeep {
 
     /// While a snapshot runs, what is freed only counts against its budget, and free pages are wanted for its images.
     boolean hasWork() {
-        return !keyspace.memory().hasSnapshot() && (isFreeing() || keyspace.memory().isUntidy());
+        return !keyspace.memory().hasSnapshot()
+                && (isFreeing() || keyspace.memory().isUntidy());
     }
 
     private boolean isFreeing() {

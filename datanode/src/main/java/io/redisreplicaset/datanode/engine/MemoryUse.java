@@ -119,9 +119,7 @@ public final class MemoryUse {
 
     /// What the running snapshot, or else one that begins now, may hold of the memory that changes while it runs.
     public long snapshotBudget() {
-        return memory.hasSnapshot()
-                ? memory.budgetOfSnapshot()
-                : shares.snapshotBytes(maxBytes, memory.takenBytes());
+        return memory.hasSnapshot() ? memory.budgetOfSnapshot() : shares.snapshotBytes(maxBytes, memory.takenBytes());
     }
 
     long peakBytes() {

@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.memory;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import io.redisreplicaset.datanode.linux.CFunction;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /// The calls of Linux that the data need. Their numbers are the same on x86-64 and on ARM.
 @SuppressWarnings("restricted") // the node's launcher and its tests allow native access

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 /// Addresses from Linux, without memory behind them until they are written to.
 ///
 /// They are reserved without any right of access, which no overcommit mode charges. A system that never overcommits
-/// (`vm.overcommit_memory` 2) charges what is open, so there they are opened in steps. Elsewhere all are opened at once:
-/// each step waits for the kernel's lock on the addresses, which the page maker may hold for 20 ms.
+/// (`vm.overcommit_memory` 2) charges what is open, so there they are opened in steps. Elsewhere all are opened at
+/// once: each step waits for the kernel's lock on the addresses, which the page maker may hold for 20 ms.
 final class MappedReservation implements Reservation {
     private final Arena arena = Arena.ofShared();
     private final MemorySegment segment;

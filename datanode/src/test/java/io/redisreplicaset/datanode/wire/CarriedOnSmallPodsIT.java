@@ -16,8 +16,8 @@ final class CarriedOnSmallPodsIT {
     private static final int SUBSCRIBERS = 16;
 
     private static Doors pods(Path folder, int bufferMib) throws IOException {
-        List<String> options = List.of(
-                "-Xmx51m", "-XX:MaxDirectMemorySize=" + bufferMib + "m", "-XX:+ExitOnOutOfMemoryError");
+        List<String> options =
+                List.of("-Xmx51m", "-XX:MaxDirectMemorySize=" + bufferMib + "m", "-XX:+ExitOnOutOfMemoryError");
         Doors doors = new Doors(folder, 2, options, "--replicaset-isolation-timeout", "30000");
         doors.awaitHeartbeats();
         doors.set.elect(1, 0);

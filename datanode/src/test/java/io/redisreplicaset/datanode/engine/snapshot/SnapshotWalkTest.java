@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.engine.snapshot;
 
-import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.config.Settings;
@@ -11,6 +10,7 @@ import io.redisreplicaset.datanode.engine.snapshot.SnapshotWalk.Stage;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.KeyspaceReader;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.persistence.disk.WalksInTurns;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import io.redisreplicaset.datanode.value.ElementWalk;
 import io.redisreplicaset.datanode.value.HashValue;
