@@ -93,12 +93,7 @@ public final class NodeProcess implements Server {
             command.addAll(List.of("/bin/bash", "-c", "ulimit -f " + wish.maxFileKilobytes + "; exec \"$0\" \"$@\""));
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(
-                "-XX:+UseCompactObjectHeaders",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(List.of("@target/dist/lib/jvm.options", "-XX:TieredStopAtLevel=1"));
         command.addAll(wish.jvmOptions);
         command.addAll(BuiltNode.arguments());
         wish.configFile.ifPresent(file -> command.add(file.toString()));
