@@ -38,6 +38,14 @@ final class MonitorsTest {
     }
 
     @Test
+    void nobody_becomes_a_monitor_in_the_middle_of_a_transaction() {
+        client.sendTogether("MULTI", "MONITOR");
+
+        assertThat(client.send("EXEC")).contains("-ERR MONITOR isn't allowed for DENY BLOCKING client");
+        assertThat(client.send("SET key value")).isEqualTo("+OK");
+    }
+
+    @Test
     void bytes_that_are_no_text_are_escaped() {
         client.send(new byte[][] {
             "SET".getBytes(StandardCharsets.US_ASCII),

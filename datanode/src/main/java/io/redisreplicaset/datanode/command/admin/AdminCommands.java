@@ -108,10 +108,7 @@ public final class AdminCommands {
         table.add(Group.SERVER
                 .command("monitor", 1, "1.0.0", "Shows every command that the server runs.")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE)
-                .runs(in -> {
-                    in.client().monitor(true);
-                    in.reply().ok();
-                }));
+                .runs(AdminCommands::monitor));
         ClusterCommands.register(table);
         ConfigCommands.register(table);
         CommandCommands.register(table);
@@ -191,6 +188,14 @@ public final class AdminCommands {
             throw ErrorReply.syntax();
         }
         in.reply().simple(in.node().snapshots().saveInBackground(schedule, in.isInTransaction()));
+    }
+
+    private static void monitor(Invocation in) {
+        if (in.isInTransaction()) {
+            throw new ErrorReply("ERR MONITOR isn't allowed for DENY BLOCKING client");
+        }
+        in.client().monitor(true);
+        in.reply().ok();
     }
 
     private static void shutdown(Invocation in) {
