@@ -51,7 +51,7 @@ public enum CommandFlag {
     /// Runs a script, which may read, write and take long.
     RUNS_SCRIPT,
     /// A script may call it in spite of [#NOSCRIPT] after `DEBUG SET-DISABLE-DENY-SCRIPTS 1`.
-    DEBUGS_SCRIPTS;
+    FOR_TEST_SCRIPTS;
 
     static {
         if (values().length > Integer.SIZE) {
@@ -78,7 +78,7 @@ public enum CommandFlag {
                     CHANGES_ROLE,
                     TELLS_HEALTH,
                     RUNS_SCRIPT,
-                    DEBUGS_SCRIPTS -> false;
+                    FOR_TEST_SCRIPTS -> false;
             default -> true;
         };
     }

@@ -11,7 +11,7 @@ final class FreeHeap {
     /// For less than this nobody asks: it finds room in the part that is kept.
     static final int LARGE_BYTES = 1 << 20;
 
-    /// This part stays for small things. In the smallest heap it is the young generation, where no large array fits.
+    /// This part stays for small things. It has the young generation in it, where no large array fits.
     private static final int KEPT_PART = 6;
 
     private final long keptBytes;

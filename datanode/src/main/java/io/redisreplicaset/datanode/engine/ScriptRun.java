@@ -114,7 +114,7 @@ final class ScriptRun implements ScriptHost {
         if (!spec.takes(request.count())) {
             throw new ErrorReply("ERR Wrong number of args calling Redis command from script");
         }
-        if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && spec.has(CommandFlag.DEBUGS_SCRIPTS))) {
+        if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && spec.has(CommandFlag.FOR_TEST_SCRIPTS))) {
             throw new ErrorReply("ERR This Redis command is not allowed from script");
         }
         core.access().requireInScript(caller, spec, request);

@@ -317,7 +317,7 @@ public class Memory implements DataReader, AutoCloseable {
         return data.byteSize();
     }
 
-    /// Ends a command: what it announced is announced no more.
+    /// Ends a command: what it announced is announced no more. Frees a little of what an ended snapshot held.
     public void endCommand() {
         spans.settleSome();
     }

@@ -5,6 +5,14 @@ import java.util.BitSet;
 /// Which spans of 64 KiB are free, and which of the free ones still have pages behind them.
 ///
 /// Single spans come from low addresses, where pages are if there are any; runs of spans from high ones.
+///
+/// ```
+///   free, no pages --take--> taken --give--> free, resident --tidy--> free, no pages
+///                              |                ^       '--take--> taken
+///                              |                '-------------settle-------------.
+///                              '--giveAfterSnapshot--> waiting --endSnapshot--> settling
+/// ```
+/// [PagesAhead] has pages made for some of the spans without any. Those are not counted as resident.
 final class Spans {
     static final int SHIFT = 16;
     static final int SIZE = 1 << SHIFT;
@@ -88,7 +96,8 @@ final class Spans {
         int first = used >= 0 ? used : findRun(length);
         long before = residentBytes();
         take(first, length);
-        // No new pages while old ones lie idle: within a script or a load nobody else gives them back.
+        // No new pages while old ones lie idle: within a script or a load nobody else gives them back. This
+        // gives about as many as the run takes, and the caller is about to fill those.
         while (hasIdlePages() && residentBytes() > before) {
             giveBackHighest();
         }
@@ -192,7 +201,7 @@ final class Spans {
 
     /// A slice of the work that would take too long at once. It takes a millisecond where a huge page has to be split.
     void tidy() {
-        // What is settled first goes back in whole huge pages.
+        // Settle first, so that neighbours go back together and few huge pages are split.
         if (!settleSome() && hasIdlePages()) {
             giveBackHighest();
         }

@@ -26,10 +26,11 @@
 /// ```
 ///
 /// The reservation is one [java.lang.foreign.MemorySegment] with its true bounds; an access outside of them is an
-/// exception. Its addresses are taken into use in steps from the start, since a system that never overcommits charges
-/// what is open; a page costs memory from its first write on, and goes back once its span is free. A *piece* is named
-/// by an `int`, its *reference*, which counts 8 bytes from the start (16 above 32 GiB) and is unsigned; 0 is none. What
-/// the allocator knows of a piece lies outside of the data: to free one writes no data.
+/// exception. Addresses have to be *opened* before they are used: all at once where that is free, in steps where the
+/// system never overcommits and charges for them. A page costs memory from its first write on, and goes back between
+/// two turns once its span is free. A *piece* is named by an `int`, its *reference*, which counts 8 bytes from the
+/// start (16 above 32 GiB) and is unsigned; 0 is none. What the allocator knows of a piece lies outside of the data: to
+/// free one writes no data.
 ///
 /// # A snapshot
 ///

@@ -20,4 +20,18 @@ final class MemoryUpkeepTest {
         }
         assertThat(memory.residentBytes()).isLessThan(6 * MB);
     }
+
+    @Test
+    void free_pages_stay_for_the_images_of_a_snapshot_and_the_loop_sleeps_meanwhile() {
+        EngineUnderTest node = new EngineUnderTest();
+        Memory memory = node.core.keyspace().memory();
+        MemoryUpkeep upkeep = new MemoryUpkeep(node.core);
+        memory.free(memory.allocate(60 * MB));
+
+        memory.beginSnapshot(MB);
+        assertThat(upkeep.hasWork()).isFalse();
+
+        memory.endSnapshot();
+        assertThat(upkeep.hasWork()).isTrue();
+    }
 }

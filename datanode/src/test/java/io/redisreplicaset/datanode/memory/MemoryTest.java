@@ -345,7 +345,7 @@ final class MemoryTest {
 
     /// With a system call behind each of them, the 800 commands of one turn took 130 ms after a snapshot.
     @Test
-    void commands_give_no_pages_back() {
+    void the_end_of_a_command_gives_no_pages_back() {
         memory.free(memory.allocate(100 << 20));
         long resident = memory.residentBytes();
 

@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.command.admin;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
-import static io.redisreplicaset.datanode.command.CommandFlag.DEBUGS_SCRIPTS;
+import static io.redisreplicaset.datanode.command.CommandFlag.FOR_TEST_SCRIPTS;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
@@ -39,7 +39,7 @@ final class DebugCommands {
         table.add(Group.SERVER
                 .command("debug", -2, "1.0.0", "Looks inside the server; for tests.")
                 .internal()
-                .flags(ADMIN, NOSCRIPT, LOADING, STALE, DEBUGS_SCRIPTS)
+                .flags(ADMIN, NOSCRIPT, LOADING, STALE, FOR_TEST_SCRIPTS)
                 .runs(DebugCommands::run));
     }
 

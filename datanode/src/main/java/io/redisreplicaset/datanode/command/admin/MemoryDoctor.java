@@ -38,7 +38,7 @@ final class MemoryDoctor {
         List<String> findings = new ArrayList<>();
         if (MemoryFacts.ratio(facts.peak(), facts.used()) > MUCH_PEAK) {
             findings.add("At its peak the node used " + facts.peak() / MB + " MB, and now " + facts.used() / MB
-                    + " MB. What is free goes back to the system by and by; MEMORY PURGE begins at once.");
+                    + " MB. What is free goes back to the system by and by, while no snapshot runs.");
         }
         if (isWaste(facts.active(), facts.allocated())) {
             findings.add("Between the data are holes of " + (facts.active() - facts.allocated()) / MB

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.command.connection;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
-import static io.redisreplicaset.datanode.command.CommandFlag.DEBUGS_SCRIPTS;
+import static io.redisreplicaset.datanode.command.CommandFlag.FOR_TEST_SCRIPTS;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
 import static io.redisreplicaset.datanode.command.CommandFlag.NOSCRIPT;
 import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
@@ -93,7 +93,7 @@ final class ClientCommands {
                                 .help("[options ...]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output")
-                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS, DEBUGS_SCRIPTS),
+                                .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS, FOR_TEST_SCRIPTS),
                         ClientCommands::list)
                 .sub(
                         named("unpause", 2, "6.2.0", "Let go the requests that PAUSE holds back.")
