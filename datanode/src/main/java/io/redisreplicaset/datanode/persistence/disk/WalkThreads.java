@@ -20,6 +20,9 @@ public final class WalkThreads implements WalkWorker {
     private final Semaphore leftWalks = new Semaphore(0);
     private final AtomicInteger threads = new AtomicInteger();
 
+    /// Of the thread whose turn it is.
+    private final Courtesy courtesy = new Courtesy(System.nanoTime());
+
     @Override
     public boolean begin(Walk walk) {
         if (threads.get() >= MAX_THREADS) {
@@ -33,7 +36,10 @@ public final class WalkThreads implements WalkWorker {
     @Override
     @SuppressWarnings("ThreadPriorityCheck") // nothing depends on it but how long clients wait
     public void giveWay() {
-        Thread.yield();
+        if (courtesy.mayGiveWay(System.nanoTime())) {
+            Thread.yield();
+            courtesy.gaveWay(System.nanoTime());
+        }
     }
 
     private void run(Walk walk) {

@@ -16,7 +16,7 @@ public interface WalkWorker {
     /// @return false where too many wait already: try again
     boolean begin(Walk walk);
 
-    /// Within a walk: lets those run who wait for its processor.
+    /// Within a walk: lets those run who wait for its processor, as long as that leaves it a share.
     void giveWay();
 
     /// Comes back when a thread has let go of a walk, or after so much time.

@@ -17,6 +17,7 @@
 /// | [SnapshotFile], `WriteBehind` | a file under a temporary name, and its way from memory to the disk |
 /// | [DiskWorker], [DiskThread], [DiskReason] | who waits for the disk, and why it refused |
 /// | [WalkWorker], [WalkThreads] | who walks over the data of an instant |
+/// | `Courtesy` | how much time a walk gives to others |
 /// | [AofFolder], [AofPart] | the files of the append-only file; one of them as it was found |
 /// | [AofBase], `AofIncrement` | its base while a walk writes it; the part that grows |
 /// | [Volume], [SystemVolume] | the calls by which these change a file system; that of this machine |
