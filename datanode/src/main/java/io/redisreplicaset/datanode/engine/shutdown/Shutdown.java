@@ -206,6 +206,9 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
         parties.writes().hold(true);
         reportReplicas();
         flushAppendOnlyFile();
+        if (save == SaveOnExit.NEVER) {
+            completeFlush();
+        }
         snapshots.cancelAll("the node is shutting down");
         if (!snapshots.hasData()) {
             core.log().notice("Not saving: the files on disk hold more than the memory does");
@@ -220,6 +223,15 @@ public final class Shutdown implements ProcessControl, EnginePart, InfoSource {
             saveOrGoOn();
         }
         leave(0);
+    }
+
+    /// Flushed data must not come back: Redis has saved before it answers FLUSHALL.
+    private void completeFlush() {
+        try {
+            snapshots.completeFlush();
+        } catch (IOException interrupted) {
+            core.log().warning("The save behind FLUSHALL was not completed: " + interrupted.getMessage());
+        }
     }
 
     private void flushAppendOnlyFile() {

@@ -213,6 +213,16 @@ public final class Snapshots implements SnapshotControl, EnginePart, InfoSource,
         }
     }
 
+    /// Waits for the save that belongs to a FLUSHALL, if there is one. Its failure is in the log.
+    public void completeFlush() throws IOException {
+        if (isBehindFlush && walks.isIdle() && hasData()) {
+            begin();
+        }
+        if (isUnasked()) {
+            walks.awaitEnd();
+        }
+    }
+
     /// Ends whatever is being written, for whomever.
     public void cancelAll(String why) {
         walks.cancel(why);

@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.engine.shutdown;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -218,6 +220,21 @@ final class ShutdownTest {
         turn();
         assertThat(done).endsWith("go on").doesNotContain("exit 0");
         assertThat(shutdown.isShuttingDown()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void flushed_data_do_not_come_back_after_nosave(boolean hasSaveBegun) throws IOException {
+        node.set(0, "a", "1");
+        disk.snapshots.save();
+        node.core.dropData();
+        disk.snapshots.allRemoved();
+        disk.turnsWhileTheDiskIsBusy(hasSaveBegun ? 1 : 0);
+
+        shutdown.shutdown(SaveOnExit.NEVER, false, false);
+
+        assertThat(done).endsWith("exit 0");
+        assertThat(disk.loaded()).isEqualTo(new SnapshotFixture().digest());
     }
 
     @Test
