@@ -171,7 +171,8 @@ final class ScriptRun implements ScriptHost {
     @Override
     public void replicates(boolean toReplicas, boolean toFile) {
         // A member's file has every change, as its snapshots do: a later command may fail at the start without one.
-        core.propagation()
-                .keepsQuiet(!toReplicas, !toFile && !in.node().membership().isMember());
+        // Any file has what the replicas have: after a restart from it they go on without a full sync.
+        boolean isInFile = toFile || toReplicas || in.node().membership().isMember();
+        core.propagation().keepsQuiet(!toReplicas, !isInFile);
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.aof;
 
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.SilentConnection;
 import io.redisreplicaset.datanode.engine.Engine;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// do, without any check of who may do what, and they see keys whose time is over.
 final class PartReplay {
     private static final long SLICE_NANOS = 5_000_000;
+    private static final int FAILURES_LOGGED = 10;
 
     private final EngineCore core;
     private final Engine engine;
@@ -35,10 +37,12 @@ final class PartReplay {
     private final Client client;
     private final RespWriter discarded = new RespWriter();
     private final MemoryRoom room;
+    private final boolean stopsAtFailure;
 
     private @Nullable SnapshotLoad snapshot;
     private LoadedFacts facts = LoadedFacts.NONE;
     private CommandReader reader;
+    private long failures;
 
     // What the snapshot was given: commands may begin in its last block.
     private byte[] lastBlock = {};
@@ -53,6 +57,8 @@ final class PartReplay {
                 .orElseThrow(() -> new IOException(part.name() + " is gone"));
         this.client = new Client(0, new SilentConnection("aof"), core.clock().unixMillis());
         this.room = core.memoryUse().room();
+        this.stopsAtFailure = ports.isMember()
+                || core.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("panic");
         this.reader = readerFrom(0);
         client.kind(Client.Kind.UPSTREAM);
         if (part.beginsWithSnapshot()) {
@@ -147,7 +153,7 @@ final class PartReplay {
             UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
             // Redis before 7.0 wrote SCRIPT LOAD, but always the whole script where it was run.
             if (failed != null && !failed.isMessage() && !failed.name().startsWith("script|")) {
-                throw failure(failed, reader.offset() - request.rawLength());
+                note(failed, reader.offset() - request.rawLength());
             }
         }
         requireRoom();
@@ -164,13 +170,23 @@ final class PartReplay {
         }
     }
 
-    private Failure failure(UnappliedCommand failed, long offset) {
+    /// A script can leave a command in the file that fails without the writes which it kept out. Redis goes on then.
+    ///
+    /// @throws Failure this node can't do what the writer of the file could, or must not differ from it
+    private void note(UnappliedCommand failed, long offset) throws Failure {
         String what =
                 " command '" + failed.name() + "' reading the append only file " + part.name() + " at offset " + offset;
-        return failed.error().startsWith("ERR unknown command")
-                ? new Failure("Unknown" + what, false)
-                : new Failure(
-                        "Failed" + what + ": " + failed.error(), failed.error().startsWith("OOM"));
+        if (failed.error().startsWith("ERR unknown command")) {
+            throw new Failure("Unknown" + what, false);
+        }
+        String complaint = "Failed" + what + ": " + failed.error();
+        boolean lacksMemory = failed.error().startsWith("OOM");
+        if (lacksMemory || stopsAtFailure) {
+            throw new Failure(complaint, lacksMemory);
+        }
+        if (failures++ < FAILURES_LOGGED) {
+            core.log().warning(complaint + ". Going on without it");
+        }
     }
 
     long wantsTurnWithinNanos(long nowNanos) {

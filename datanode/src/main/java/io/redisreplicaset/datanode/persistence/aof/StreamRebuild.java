@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.persistence.aof;
 
+import io.redisreplicaset.datanode.value.StreamId;
 import static io.redisreplicaset.datanode.persistence.aof.CommandWriter.write;
 
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -81,14 +82,13 @@ final class StreamRebuild {
             // An entry that is trimmed at once leaves an empty stream.
             write(out, "XADD", key, "MAXLEN", 0, "0-1", "", "");
         }
-        write(
-                out,
-                "XSETID",
-                key,
-                stream.lastId(),
-                "ENTRIESADDED",
-                stream.added(),
-                "MAXDELETEDID",
-                stream.highestDeletedId());
+        StreamId deleted = stream.highestDeletedId();
+        // XSETID can set the last id below a deleted one, but not both at once.
+        boolean isSetBack = stream.lastId().isBefore(deleted);
+        StreamId last = isSetBack ? deleted : stream.lastId();
+        write(out, "XSETID", key, last, "ENTRIESADDED", stream.added(), "MAXDELETEDID", deleted);
+        if (isSetBack) {
+            write(out, "XSETID", key, stream.lastId());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine.aof;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFailure;
@@ -203,5 +204,41 @@ final class AofAtStartTest {
         }
 
         assertThat(later.ask("GET a")).isEqualTo("\"1\"");
+    }
+
+    @Test
+    void a_command_that_fails_is_passed_over_as_in_redis_unless_that_is_to_stop_the_node() {
+        AofNode first = AofNode.alone(folder);
+        first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
+        first.ask("RENAME quiet a");
+        first.ask("SET b 2");
+
+        AofNode again = AofNode.alone(folder);
+
+        assertThat(again.hasExited).as(again.log()).isFalse();
+        assertThat(again.ask("GET b")).isEqualTo("\"2\"");
+        assertThat(again.log()).contains("Failed command 'rename'", "ERR no such key");
+        assertThat(AofNode.alone(folder, "propagation-error-behavior panic").hasExited)
+                .isTrue();
+    }
+
+    /// A node goes on in its history from the file, and its replicas then keep what they have.
+    @Test
+    void the_file_has_what_a_script_gave_to_the_replicas() {
+        AofNode.alone(folder).ask("EVAL redis.set_repl(redis.REPL_REPLICA);redis.call('set','a','1') 0");
+
+        assertThat(AofNode.alone(folder).ask("GET a")).isEqualTo("\"1\"");
+    }
+
+    @Test
+    void a_base_of_commands_restores_a_stream_whose_last_id_was_set_below_a_deleted_one() {
+        AofNode first = AofNode.alone(folder, "aof-use-rdb-preamble no");
+        List.of("XADD s 1-0 a b", "XADD s 5-0 a b", "XDEL s 5-0", "XSETID s 2-0", "BGREWRITEAOF")
+                .forEach(first::ask);
+
+        AofNode again = AofNode.alone(folder, "propagation-error-behavior panic");
+
+        assertThat(again.hasExited).as(again.log()).isFalse();
+        assertThat(again.ask("XINFO STREAM s")).isEqualTo(first.ask("XINFO STREAM s"));
     }
 }
