@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import redis.clients.jedis.util.SafeEncoder;
 /// Syncs that take a while, and what happens to them on the way.
 final class LargeDataIT {
     private static final int BIG = 100 * 1024 * 1024;
+    private static final int LONGEST_STRING_BYTES = 512 * 1024 * 1024;
 
     @TempDir
     Path folder = Path.of("");
@@ -68,6 +70,30 @@ final class LargeDataIT {
                         .isTrue();
             }
             assertThat(master.info("sync_full")).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void a_string_grows_to_512_megabytes_and_no_further_and_comes_back_from_a_snapshot() throws IOException {
+        String longest = Integer.toString(LONGEST_STRING_BYTES);
+        String tooLong = "-ERR string exceeds maximum allowed size (proto-max-bulk-len)";
+        try (Server node = Program.NODE.start(folder, "node");
+                Wire client = node.wire()) {
+            client.say("SET", "long", "first");
+            client.say("SETRANGE", "long", Integer.toString(LONGEST_STRING_BYTES - 4), "las");
+
+            assertThat(client.say("APPEND", "long", "t")).isEqualTo(longest);
+            assertThat(client.say("APPEND", "long", "x")).isEqualTo(tooLong);
+            assertThat(client.say("SETRANGE", "long", longest, "x")).isEqualTo(tooLong);
+            assertThat(client.say("GETRANGE", "long", "-5", longest)).isEqualTo("\0last");
+            node.shutDown();
+        }
+        try (Server node = Program.NODE.start(folder, "node");
+                Wire client = node.wire()) {
+            assertThat(client.say("STRLEN", "long")).isEqualTo(longest);
+            assertThat(client.say("GETRANGE", "long", "0", "5")).isEqualTo("first\0");
+            assertThat(client.say("GETRANGE", "long", "-5", "-1")).isEqualTo("\0last");
+            assertThat(client.say("BITCOUNT", "long", "5", "-5")).isEqualTo("0");
         }
     }
 
