@@ -116,6 +116,11 @@ tree-kills: ## Kill the middle node of a tree of seven 30 times under a writer, 
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalTreeIT -Dfailsafe.failIfNoSpecifiedTests=false -Dtree.rounds=30
 
+.PHONY: power-cuts
+power-cuts: ## Kill all nodes of a set at once under writers, 50 times with QuorumFsync and 50 with everysec, and check what is lost.
+	@JAVA_HOME=$$(config/jdk25) $(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
+	  -Dit.test=LocalPowerCutIT -Dfailsafe.failIfNoSpecifiedTests=false -Dpowercut.rounds=50
+
 .PHONY: lint
 lint: ## Check formatting, comments and scripts; change nothing.
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q spotless:check

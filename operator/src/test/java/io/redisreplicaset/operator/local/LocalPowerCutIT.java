@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// With durability QuorumFsync a set whose nodes are all killed at once comes back by itself, with every write that was
-/// answered. With `appendfsync everysec` it lacks at most the last second. `-Dpowercut.rounds=50` is the long form.
+/// answered. With `appendfsync everysec` it lacks at most the last second. `make power-cuts` is the long form.
 ///
 /// A kill leaves the machine's cache alone: the loss of what was not fsynced is tried by `PowerCutSimTest`, and by the
 /// node's `AofCrashTest`.
