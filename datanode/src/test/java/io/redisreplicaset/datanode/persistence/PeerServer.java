@@ -1,5 +1,7 @@
 package io.redisreplicaset.datanode.persistence;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.redisreplicaset.datanode.wire.Server;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,8 +57,21 @@ public final class PeerServer implements Server {
     }
 
     public static PeerServer startAt(int port, Path folder, String... directives) throws IOException {
+        return launch(System.getProperty("peer.server", "/usr/bin/redis-server"), port, folder, directives);
+    }
+
+    /// The valkey-server that `RRS_VALKEY_SERVER` names. Skips the test where there is none.
+    public static PeerServer valkey(Path folder, String... directives) throws IOException {
+        String program = System.getenv().getOrDefault("RRS_VALKEY_SERVER", "/usr/bin/valkey-server");
+        assumeTrue(
+                Files.isExecutable(Path.of(program)),
+                "Valkey as a peer: no valkey-server; with micromamba, make test installs that of conda-forge");
+        return launch(program, freePort(), folder, directives);
+    }
+
+    private static PeerServer launch(String program, int port, Path folder, String... directives) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                System.getProperty("peer.server", "/usr/bin/redis-server"),
+                program,
                 "--port",
                 Integer.toString(port),
                 "--bind",

@@ -2,7 +2,9 @@ package io.redisreplicaset.datanode.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.datanode.persistence.PeerServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// From redis-server to a node and back, with values of every type: by one REPLICAOF, or by the data folder.
+/// From redis-server to a node and back, with values of every type: by one REPLICAOF, or by the data folder. From
+/// Valkey and back by REPLICAOF.
 final class MigrationIT {
     /// In each line `#` is a number that grows, and `%` one of three. Several of them leave the outcome to chance or to
     /// the clock, which a replica must not ask again.
@@ -34,6 +37,10 @@ final class MigrationIT {
             GEOADD places 1% 4% place#
             EVAL redis.call('set','time',redis.call('time')[2]) 0
             """.lines().toList();
+
+    private static final String[] IN_A_CHAIN = {
+        "--repl-backlog-size", "16mb", "--repl-ping-replica-period", "3600", "--repl-diskless-sync-delay", "0"
+    };
 
     @TempDir
     Path folder = Path.of("");
@@ -73,7 +80,11 @@ final class MigrationIT {
     }
 
     private Server start(Program program, String name) throws IOException {
-        return program.start(folder, name, "--repl-backlog-size", "16mb", "--repl-ping-replica-period", "3600");
+        return program.start(folder, name, IN_A_CHAIN);
+    }
+
+    private Server startValkey(String name) throws IOException {
+        return PeerServer.valkey(Files.createDirectories(folder.resolve(name)), IN_A_CHAIN);
     }
 
     @Test
@@ -82,13 +93,7 @@ final class MigrationIT {
                 Server b = start(Program.NODE, "b");
                 Server c = start(Program.REDIS, "c");
                 Server d = start(Program.NODE, "d")) {
-            List<Server> chain = new ArrayList<>(List.of(a, b, c, d));
-            prepare(a);
-            for (int i = 1; i < chain.size(); i++) {
-                chain.get(i).follow(chain.get(i - 1));
-                write(a, 100);
-                chain.get(i).awaitSyncedWith(a);
-            }
+            List<Server> chain = chainOf(a, b, c, d);
 
             for (int i = 0; i < chain.size(); i++) {
                 promoteSecond(chain);
@@ -96,6 +101,36 @@ final class MigrationIT {
 
             assertThat(chain).map(server -> server.info("sync_full")).containsExactly("1", "1", "1", "0");
         }
+    }
+
+    @Test
+    void a_node_stands_between_two_valkeys_and_each_of_the_three_is_promoted_in_turn() throws IOException {
+        try (Server a = startValkey("a");
+                Server b = start(Program.NODE, "b");
+                Server c = startValkey("c")) {
+            List<Server> chain = chainOf(a, b, c);
+
+            for (int i = 0; i < chain.size(); i++) {
+                promoteSecond(chain);
+            }
+
+            assertThat(chain).map(server -> server.info("sync_full")).containsExactly("1", "1", "0");
+            assertThat(List.of(a, c)).map(server -> server.info("server_name")).containsOnly("valkey");
+        }
+    }
+
+    /// Each one follows the one before it. Values of every type come to it in the snapshot, and in the stream.
+    private List<Server> chainOf(Server... servers) {
+        Server master = servers[0];
+        prepare(master);
+        write(master, 100);
+        for (int i = 1; i < servers.length; i++) {
+            servers[i].follow(servers[i - 1]);
+            write(master, 100);
+            servers[i].awaitSyncedWith(master);
+            assertThat(content(servers[i])).isEqualTo(content(master));
+        }
+        return new ArrayList<>(List.of(servers));
     }
 
     /// The old master goes to the end of the chain.
