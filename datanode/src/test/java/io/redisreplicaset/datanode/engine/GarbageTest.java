@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.redisreplicaset.datanode.resp.Request;
 import java.lang.management.ManagementFactory;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The heap is small, and every object that a hot command makes brings the next collection nearer.
@@ -16,13 +18,13 @@ final class GarbageTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
 
-    private long allocatedBy(Request request) {
+    private long allocatedBy(Request... requests) {
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < RUNS; i++) {
             if (i % 100 == 0) {
                 node.engine.beginBurst(client.client());
             }
-            node.engine.run(client.client(), request);
+            node.engine.run(client.client(), requests[i % requests.length]);
         }
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
@@ -36,5 +38,27 @@ final class GarbageTest {
         allocatedBy(request);
 
         assertThat(allocatedBy(request) / RUNS).isLessThan(16);
+    }
+
+    /// A command of another type makes objects through which it sees the value. Each bound is a quarter above what was
+    /// measured. Two commands take turns where one alone would change nothing the second time.
+    @ParameterizedTest
+    @CsvSource({
+        "260, LPUSH list element; RPOP list",
+        "280, HSET hash field one; HSET hash field two",
+        "200, HGET hash field",
+        "160, SADD set member",
+        "220, SADD set other; SREM set other",
+        "770, ZADD zset 1 member; ZADD zset 2 member",
+        "1850, XADD stream * field value"
+    })
+    void a_hot_command_of_another_type_leaves_a_bounded_amount(long mostBytes, String commands) {
+        client.sendTogether("LPUSH list first", "HSET hash field value", "SADD set member", "ZADD zset 0 first");
+        Request[] requests = Stream.of(commands.split("; ", -1))
+                .map(command -> Request.of(command.split(" ", -1)))
+                .toArray(Request[]::new);
+        allocatedBy(requests);
+
+        assertThat(allocatedBy(requests) / RUNS).isLessThanOrEqualTo(mostBytes);
     }
 }
