@@ -162,6 +162,18 @@ final class EvictionTest {
     }
 
     @Test
+    void evictions_are_told_as_unlink_where_that_is_wanted() {
+        client.send("CONFIG SET lazyfree-lazy-eviction yes");
+        fill(0, 1);
+        node.history();
+        limit("allkeys-random", -1);
+
+        client.send("PING");
+
+        assertThat(node.history()).containsExactly("UNLINK key:0");
+    }
+
+    @Test
     void a_replica_holds_whatever_its_master_holds() {
         fill(0, 10);
         limit("allkeys-random", -1);

@@ -118,6 +118,19 @@ final class ExpiryTest {
     }
 
     @Test
+    void a_sweep_takes_more_time_where_more_effort_is_wanted() {
+        manyExpiring(100);
+        node.clock.nanosALook(100_000);
+        node.pass(101);
+        long byLeastEffort = MANY - node.stored(0);
+        client.send("CONFIG SET active-expire-effort 3");
+
+        node.pass(4);
+
+        assertThat(MANY - node.stored(0) - byLeastEffort).isBetween(byLeastEffort * 5 / 2, byLeastEffort * 3);
+    }
+
+    @Test
     void a_sweep_does_not_stop_at_the_keys_that_live_on() {
         for (int i = 0; i < 300; i++) {
             expiring("lives" + i, 1_000_000);

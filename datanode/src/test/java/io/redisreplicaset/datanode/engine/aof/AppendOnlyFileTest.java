@@ -13,6 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is written when, and who waits for it.
@@ -51,6 +52,23 @@ final class AppendOnlyFileTest {
         }
 
         assertThat(aof.volume.syncs - before).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, 2", "no, 0"})
+    void with_incremental_fsync_a_base_is_fsynced_every_four_megabytes(String isWanted, int moreSyncs) {
+        AofNode aof = AofNode.alone(folder, "rdbcompression no", "aof-rewrite-incremental-fsync " + isWanted);
+        int ofAnEmptyBase = syncsOfRewrite(aof);
+        aof.ask("DEBUG POPULATE 1000 key 10000");
+
+        assertThat(syncsOfRewrite(aof) - ofAnEmptyBase).isEqualTo(moreSyncs);
+    }
+
+    private static int syncsOfRewrite(AofNode aof) {
+        int before = aof.volume.syncs;
+        aof.ask("BGREWRITEAOF");
+        assertThat(aof.info()).contains("aof_rewrite_in_progress:0", "aof_last_bgrewrite_status:ok");
+        return aof.volume.syncs - before;
     }
 
     @Test

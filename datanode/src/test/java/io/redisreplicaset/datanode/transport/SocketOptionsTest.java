@@ -1,0 +1,44 @@
+package io.redisreplicaset.datanode.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannelConfig;
+import io.redisreplicaset.datanode.config.Directives;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.config.SettingsBuilder;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/// What the kernel says of a socket that was tuned.
+final class SocketOptionsTest {
+    private static void withKeepalive(long seconds, Consumer<EpollSocketChannelConfig> check) throws IOException {
+        assumeTrue(Epoll.isAvailable(), "tcp-keepalive: this system has no epoll");
+        Settings settings = new SettingsBuilder().settings();
+        settings.set(Directives.TCP_KEEPALIVE_SECONDS, seconds);
+        EpollSocketChannel channel = new EpollSocketChannel();
+        try {
+            SocketOptions.tune(channel, settings);
+            check.accept(channel.config());
+        } finally {
+            channel.fd().close();
+        }
+    }
+
+    @Test
+    void a_silent_peer_is_probed_after_tcp_keepalive_and_given_up_after_twice_that() throws IOException {
+        withKeepalive(60, socket -> {
+            assertThat(socket.isKeepAlive()).isTrue();
+            assertThat(socket.getTcpKeepIdle()).isEqualTo(60);
+            assertThat(socket.getTcpKeepIntvl() * socket.getTcpKeepCnt()).isEqualTo(60);
+        });
+    }
+
+    @Test
+    void with_a_tcp_keepalive_of_zero_nobody_is_probed() throws IOException {
+        withKeepalive(0, socket -> assertThat(socket.isKeepAlive()).isFalse());
+    }
+}
