@@ -4,7 +4,7 @@ import java.util.BitSet;
 
 /// Which spans of 64 KiB are free, and which of the free ones still have pages behind them.
 ///
-/// Single spans come from low addresses, where pages are if there are any; runs of spans from high ones.
+/// Single spans come from low addresses, where pages are if there are any; runs of spans from gaps, or from high ones.
 ///
 /// ```
 ///   free, no pages --take--> taken --give--> free, resident --tidy--> free, no pages
@@ -35,6 +35,9 @@ final class Spans {
     private int freeCount;
     private int residentCount;
     private int lowestFree;
+
+    /// Where the search for a gap goes on.
+    private int nextGap;
 
     /// What was emptied while a snapshot runs that may still need it, and what was emptied before that.
     private int waiting;
@@ -93,7 +96,8 @@ final class Spans {
     int takeRun(int length) {
         // A large value that replaces another one finds the pages of the one before.
         int used = residentCount >= length ? highestRun(resident, length, GAPS_LOOKED_AT) : -1;
-        int first = used >= 0 ? used : findRun(length);
+        int gap = used >= 0 ? used : findGap(length);
+        int first = gap >= 0 ? gap : findRun(length);
         long before = residentBytes();
         take(first, length);
         // No new pages while old ones lie idle: within a script or a load nobody else gives them back. This
@@ -102,6 +106,25 @@ final class Spans {
             giveBackHighest();
         }
         return first;
+    }
+
+    /// Looks at the next few gaps between taken spans, round and round. Runs that only took the highest addresses would
+    /// use up each row that was [prepared][#prepare] there, and so wander through all addresses: those leave page tables
+    /// and entries of the span table behind.
+    private int findGap(int length) {
+        int rounds = 0;
+        for (int gap = 0; gap < GAPS_LOOKED_AT && rounds < 2; gap++) {
+            int first = free.nextSetBit(Math.max(nextGap, lowestFree));
+            int end = first < 0 ? opened : free.nextClearBit(first);
+            if (end < opened && end - first >= length) {
+                nextGap = first;
+                return first;
+            }
+            // The free row at the top is no gap.
+            nextGap = end < opened ? end : 0;
+            rounds += end < opened ? 0 : 1;
+        }
+        return -1;
     }
 
     private int findRun(int length) {

@@ -482,4 +482,23 @@ final class MemoryTest {
 
         assertThat(memory.residentBytes()).isEqualTo(resident);
     }
+
+    /// Each address that was ever used costs an entry of the span table and page tables: 260 MiB for all of them.
+    @Test
+    void large_pieces_of_changing_sizes_stay_within_their_addresses() {
+        int[] pieces = new int[3000];
+        Arrays.setAll(pieces, _ -> memory.allocate(random.nextLong(33_000, 200_000)));
+        long highest = 0;
+
+        for (int i = 0; i < 100_000; i++) {
+            int chosen = random.nextInt(pieces.length);
+            long size = random.nextLong(33_000, 200_000);
+            assertThat(memory.prepare(size + (4 << 20))).isTrue();
+            memory.free(pieces[chosen]);
+            pieces[chosen] = memory.allocate(size);
+            highest = Math.max(highest, memory.at(pieces[chosen]));
+        }
+
+        assertThat(highest).as("seed %s", seed).isLessThan(2 * memory.takenBytes());
+    }
 }
