@@ -1,5 +1,10 @@
 package io.redisreplicaset.datanode.transport;
 
+import jdk.net.ExtendedSocketOptions;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.uring.IoUringChannelOption;
+import io.netty.channel.uring.IoUringSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -22,9 +27,23 @@ final class SocketOptions {
         if (keepalive > 0) {
             channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
             // Dead peers are noticed after the interval and three unanswered probes within one more.
-            channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, keepalive);
-            channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, keepalive / KEEPALIVE_PROBES));
-            channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEPALIVE_PROBES);
+            Keepalive names = Keepalive.of(channel);
+            channel.config().setOption(names.idle, keepalive);
+            channel.config().setOption(names.interval, Math.max(1, keepalive / KEEPALIVE_PROBES));
+            channel.config().setOption(names.probes, KEEPALIVE_PROBES);
+        }
+    }
+
+    /// Each transport has its own names for the same options, and passes over those of the others.
+    private record Keepalive(ChannelOption<Integer> idle, ChannelOption<Integer> interval, ChannelOption<Integer> probes) {
+        static Keepalive of(Channel channel) {
+            if (channel instanceof EpollSocketChannel) {
+                return new Keepalive(EpollChannelOption.TCP_KEEPIDLE, EpollChannelOption.TCP_KEEPINTVL, EpollChannelOption.TCP_KEEPCNT);
+            }
+            if (channel instanceof IoUringSocketChannel) {
+                return new Keepalive(IoUringChannelOption.TCP_KEEPIDLE, IoUringChannelOption.TCP_KEEPINTVL, IoUringChannelOption.TCP_KEEPCNT);
+            }
+            return new Keepalive(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.redisreplicaset.datanode.transport;
 
+import jdk.net.ExtendedSocketOptions;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.nio.channels.SocketChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -40,5 +43,16 @@ final class SocketOptionsTest {
     @Test
     void with_a_tcp_keepalive_of_zero_nobody_is_probed() throws IOException {
         withKeepalive(0, socket -> assertThat(socket.isKeepAlive()).isFalse());
+    }
+
+    @Test
+    void the_transport_of_other_systems_is_told_the_same() throws IOException {
+        Settings settings = new SettingsBuilder().settings();
+        settings.set(Directives.TCP_KEEPALIVE_SECONDS, 60L);
+        try (SocketChannel socket = SocketChannel.open()) {
+            SocketOptions.tune(new NioSocketChannel(socket), settings);
+
+            assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE)).isEqualTo(60);
+        }
     }
 }
