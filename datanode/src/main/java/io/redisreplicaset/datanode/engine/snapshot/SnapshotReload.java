@@ -35,6 +35,8 @@ public final class SnapshotReload {
     /// @throws ErrorReply it could not be written or read; with `flush` the data is what it was
     public void reload(boolean save, boolean flush, boolean merge) {
         if (save) {
+            // A replica that waits gets this snapshot: what a transaction has changed so far must not follow it.
+            core.propagation().commit(false);
             snapshots.saveNow();
         }
         SnapshotLoad.Mode mode = SnapshotLoad.Mode.inPlace(SnapshotLoad.Mode.UNKNOWN_SIZE)

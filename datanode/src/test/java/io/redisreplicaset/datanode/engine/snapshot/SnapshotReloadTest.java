@@ -44,6 +44,16 @@ final class SnapshotReloadTest {
         assertThat(node.logged).endsWith("DB reloaded by DEBUG RELOAD");
     }
 
+    @Test
+    void what_a_transaction_has_changed_so_far_is_in_the_history_before_it_is_in_the_snapshot() {
+        node.core.stream().keep();
+        node.core.propagation().gather(0, SnapshotFixture.bytes("INCR"), SnapshotFixture.bytes("a"));
+
+        reload.reload(true, true, false);
+
+        assertThat(node.core.stream().offset()).isPositive();
+    }
+
     private void load(String library, String function) {
         String source = "#!lua name=" + library + "\nredis.register_function('" + function + "', function() end)";
         node.core.functions().load(SnapshotFixture.bytes(source), true, false);
