@@ -109,8 +109,8 @@ final class Spans {
     }
 
     /// Looks at the next few gaps between taken spans, round and round. Runs that only took the highest addresses would
-    /// use up each row that was [prepared][#prepare] there, and so wander through all addresses: those leave page tables
-    /// and entries of the span table behind.
+    /// use up each row that was [prepared][#prepare] there, and so wander through all addresses: those leave page
+    /// tables and entries of the span table behind.
     private int findGap(int length) {
         int rounds = 0;
         for (int gap = 0; gap < GAPS_LOOKED_AT && rounds < 2; gap++) {

@@ -1,16 +1,16 @@
 package io.redisreplicaset.datanode.transport;
 
-import jdk.net.ExtendedSocketOptions;
-import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.uring.IoUringChannelOption;
-import io.netty.channel.uring.IoUringSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.uring.IoUringChannelOption;
+import io.netty.channel.uring.IoUringSocketChannel;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
+import jdk.net.ExtendedSocketOptions;
 
 /// TCP options of an accepted or opened connection.
 final class SocketOptions {
@@ -35,15 +35,25 @@ final class SocketOptions {
     }
 
     /// Each transport has its own names for the same options, and passes over those of the others.
-    private record Keepalive(ChannelOption<Integer> idle, ChannelOption<Integer> interval, ChannelOption<Integer> probes) {
+    private record Keepalive(
+            ChannelOption<Integer> idle, ChannelOption<Integer> interval, ChannelOption<Integer> probes) {
         static Keepalive of(Channel channel) {
             if (channel instanceof EpollSocketChannel) {
-                return new Keepalive(EpollChannelOption.TCP_KEEPIDLE, EpollChannelOption.TCP_KEEPINTVL, EpollChannelOption.TCP_KEEPCNT);
+                return new Keepalive(
+                        EpollChannelOption.TCP_KEEPIDLE,
+                        EpollChannelOption.TCP_KEEPINTVL,
+                        EpollChannelOption.TCP_KEEPCNT);
             }
             if (channel instanceof IoUringSocketChannel) {
-                return new Keepalive(IoUringChannelOption.TCP_KEEPIDLE, IoUringChannelOption.TCP_KEEPINTVL, IoUringChannelOption.TCP_KEEPCNT);
+                return new Keepalive(
+                        IoUringChannelOption.TCP_KEEPIDLE,
+                        IoUringChannelOption.TCP_KEEPINTVL,
+                        IoUringChannelOption.TCP_KEEPCNT);
             }
-            return new Keepalive(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT));
+            return new Keepalive(
+                    NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
+                    NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
+                    NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT));
         }
     }
 }

@@ -1,19 +1,19 @@
 package io.redisreplicaset.datanode.transport;
 
-import jdk.net.ExtendedSocketOptions;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import java.nio.channels.SocketChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannelConfig;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.config.SettingsBuilder;
 import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
+import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 
 /// What the kernel says of a socket that was tuned.

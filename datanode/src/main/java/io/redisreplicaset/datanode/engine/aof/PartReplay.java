@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.engine.aof;
 
-import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.SilentConnection;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.MemoryRoom;

@@ -1,6 +1,5 @@
 package io.redisreplicaset.datanode.persistence.aof;
 
-import io.redisreplicaset.datanode.value.StreamId;
 import static io.redisreplicaset.datanode.persistence.aof.CommandWriter.write;
 
 import io.redisreplicaset.datanode.resp.RespWriter;
@@ -8,6 +7,7 @@ import io.redisreplicaset.datanode.value.ConsumerReader;
 import io.redisreplicaset.datanode.value.GroupReader;
 import io.redisreplicaset.datanode.value.PendingEntry;
 import io.redisreplicaset.datanode.value.StreamEntries;
+import io.redisreplicaset.datanode.value.StreamId;
 import io.redisreplicaset.datanode.value.StreamReader;
 import java.util.ArrayList;
 import java.util.Collections;
