@@ -30,6 +30,9 @@ final class RedisLibrary {
     private static final int REPLICATE_ALL = 3;
     private static final int LOUDEST_LEVEL = 3;
 
+    /// A line of the log is cut here, as in Redis.
+    private static final int MOST_LOG_BYTES = 1024;
+
     /// Whatever memory there is, one array has to hold them.
     private static final int MOST_TEXT_BYTES = Integer.MAX_VALUE / 2;
 
@@ -106,6 +109,7 @@ final class RedisLibrary {
     /// An error as the tables of which scripts know them.
     static LuaTable error(Meter meter, String text, boolean isCounted) {
         LuaTable table = new LuaTable(meter);
+        meter.take(text.length());
         table.set("err", LuaString.of(text));
         if (isCounted) {
             table.set(IS_COUNTED, LuaBoolean.TRUE);
@@ -119,7 +123,7 @@ final class RedisLibrary {
 
     static String shown(LuaValue value) {
         return switch (value) {
-            case LuaString text -> text.latin();
+            case LuaString text -> text.excerpt();
             case LuaNumber number -> NumberText.of(number.value());
             case LuaBoolean truth -> truth.isTrue() ? "true" : "false";
             case LuaNil _ -> "nil";
@@ -159,7 +163,7 @@ final class RedisLibrary {
         if (call.count() == 0) {
             throw new ScriptFailure("ERR Please specify at least one argument for this redis lib call");
         }
-        takeTexts(call, 1);
+        takeTexts(call);
         byte[][] words = new byte[call.count()][];
         for (int i = 0; i < words.length; i++) {
             words[i] = switch (call.get(i + 1)) {
@@ -173,9 +177,9 @@ final class RedisLibrary {
     }
 
     /// Texts are about to be put together. One that is given many times takes memory each time.
-    private static void takeTexts(Call call, int first) {
+    private static void takeTexts(Call call) {
         long bytes = 0;
-        for (int i = first; i <= call.count(); i++) {
+        for (int i = 1; i <= call.count(); i++) {
             bytes += call.get(i) instanceof LuaString text ? text.length() : 0;
         }
         if (bytes > MOST_TEXT_BYTES) {
@@ -203,6 +207,7 @@ final class RedisLibrary {
         if (call.count() != 1 || !(call.get(1) instanceof LuaString text)) {
             return Call.results(error(call.meter(), "ERR wrong number or type of arguments", false));
         }
+        call.meter().take(3L * text.length()); // as characters, trimmed, with its code
         String given = LINE_END.matcher(text.beforeNul()).replaceFirst("");
         String bare = given.startsWith("-") ? given.substring(1) : given;
         return Call.results(error(call.meter(), bare.indexOf(' ') < 0 ? "ERR " + bare : bare, false));
@@ -261,12 +266,11 @@ final class RedisLibrary {
         if (level.asLong() < 0 || level.asLong() > LOUDEST_LEVEL) {
             throw raised(call, "ERR Invalid debug level.");
         }
-        takeTexts(call, 2);
         StringBuilder line = new StringBuilder();
-        for (int i = 2; i <= call.count(); i++) {
+        for (int i = 2; i <= call.count() && line.length() < MOST_LOG_BYTES; i++) {
             LuaString word = Call.text(call.get(i));
             if (word != null) {
-                line.append(i == 2 ? "" : " ").append(word);
+                line.append(i == 2 ? "" : " ").append(word.latin(MOST_LOG_BYTES - line.length()));
             }
         }
         log.log((int) level.asLong(), line.toString());

@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.Call;
 import io.redisreplicaset.datanode.script.lua.LuaFunction;
 import io.redisreplicaset.datanode.script.lua.LuaString;
@@ -31,8 +32,8 @@ final class Registration {
     /// @throws ScriptFailure the arguments are none
     void register(Call call) {
         LibraryFunction function = switch (call.count()) {
-            case 1 -> ofNamed(call.get(1));
-            case 2 -> ofTwo(call.get(1), call.get(2));
+            case 1 -> ofNamed(call.get(1), call.meter());
+            case 2 -> ofTwo(call.get(1), call.get(2), call.meter());
             default -> throw refused("wrong number of arguments to " + REGISTER);
         };
         LibraryShebang.requireName(function.name());
@@ -46,7 +47,7 @@ final class Registration {
         return new ScriptFailure("ERR " + why);
     }
 
-    private static LibraryFunction ofTwo(LuaValue name, LuaValue body) {
+    private static LibraryFunction ofTwo(LuaValue name, LuaValue body, Meter meter) {
         LuaString text = Call.text(name);
         if (text == null) {
             throw refused("first argument to " + REGISTER + " must be a string");
@@ -54,10 +55,10 @@ final class Registration {
         if (!(body instanceof LuaFunction function)) {
             throw refused("second argument to " + REGISTER + " must be a function");
         }
-        return new LibraryFunction(text.latin(), null, Set.of(), function);
+        return new LibraryFunction(keptName(text, meter), null, Set.of(), function);
     }
 
-    private static LibraryFunction ofNamed(LuaValue arguments) {
+    private static LibraryFunction ofNamed(LuaValue arguments, Meter meter) {
         if (!(arguments instanceof LuaTable table)) {
             throw refused("calling " + REGISTER + " with a single argument is only applicable to Lua table"
                     + " (representing named arguments).");
@@ -82,7 +83,13 @@ final class Registration {
         if (body == null) {
             throw refused(REGISTER + " must get a callback argument");
         }
-        return new LibraryFunction(name.latin(), description, flags, body);
+        return new LibraryFunction(keptName(name, meter), description, flags, body);
+    }
+
+    /// It is kept as it is, and in lower case.
+    private static String keptName(LuaString name, Meter meter) {
+        meter.take(2L * name.length());
+        return name.latin();
     }
 
     private static String argumentName(LuaValue key) {
@@ -90,7 +97,7 @@ final class Registration {
         if (name == null) {
             throw refused("named argument key given to " + REGISTER + " is not a string");
         }
-        return name.latin().toLowerCase(Locale.ROOT);
+        return name.excerpt().toLowerCase(Locale.ROOT);
     }
 
     private static LuaString text(String argument, LuaValue value) {
@@ -117,7 +124,7 @@ final class Registration {
             LuaString name = Call.text(names.get(i));
             @Nullable
             ScriptFlag flag =
-                    name == null ? null : ScriptFlag.named(name.latin().toLowerCase(Locale.ROOT));
+                    name == null ? null : ScriptFlag.named(name.excerpt().toLowerCase(Locale.ROOT));
             if (flag == null) {
                 throw refused("unknown flag given");
             }

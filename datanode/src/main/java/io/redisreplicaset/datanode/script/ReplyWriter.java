@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.script;
 
+import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.lua.LuaBoolean;
 import io.redisreplicaset.datanode.script.lua.LuaNumber;
@@ -15,13 +16,18 @@ final class ReplyWriter {
     /// The writer calls itself for what is nested.
     private static final int MOST_LEVELS = 1000;
 
+    /// So often a text is copied until it is a line of the reply.
+    private static final int COPIES_OF_A_LINE = 5;
+
+    private final Meter meter;
     private final RespWriter reply;
     private final int scriptProtocol;
     private final ScriptHost host;
     private int levels;
 
     /// @param scriptProtocol 3 where the script has asked for it: only then a truth is one in the reply
-    ReplyWriter(RespWriter reply, int scriptProtocol, ScriptHost host) {
+    ReplyWriter(RespWriter reply, int scriptProtocol, ScriptHost host, Meter meter) {
+        this.meter = meter;
         this.reply = reply;
         this.scriptProtocol = scriptProtocol;
         this.host = host;
@@ -57,11 +63,11 @@ final class ReplyWriter {
     private void table(LuaTable table) {
         if (table.get("err") instanceof LuaString text) {
             // An error is text, which ends at a NUL. So is a status.
-            LuaString shown = LuaString.of(text.beforeNul());
+            LuaString shown = LuaString.of(metered(text).beforeNul());
             line('-', shown);
             host.answersError(shown.latin(), table.get(RedisLibrary.IS_COUNTED).isTrue());
         } else if (table.get("ok") instanceof LuaString text) {
-            line('+', LuaString.of(text.beforeNul()));
+            line('+', LuaString.of(metered(text).beforeNul()));
         } else if (table.get("double") instanceof LuaNumber number) {
             reply.decimal(FloatText.text(number.value()));
         } else if (table.get("map") instanceof LuaTable map) {
@@ -69,7 +75,7 @@ final class ReplyWriter {
         } else if (table.get("set") instanceof LuaTable set) {
             set(set);
         } else if (table.get("big_number") instanceof LuaString digits) {
-            reply.bigNumber(oneLine(digits));
+            reply.bigNumber(oneLine(metered(digits)));
         } else if (table.get("verbatim_string") instanceof LuaTable parts
                 && parts.get("string") instanceof LuaString text
                 && parts.get("format") instanceof LuaString format) {
@@ -77,6 +83,14 @@ final class ReplyWriter {
         } else {
             array(table);
         }
+    }
+
+    /// A short line is never refused: the script has done its work.
+    private LuaString metered(LuaString line) {
+        if (line.length() > LuaString.EXCERPT_BYTES) {
+            meter.take((long) COPIES_OF_A_LINE * line.length());
+        }
+        return line;
     }
 
     /// Text with a line end could be taken for a further reply.
@@ -93,7 +107,7 @@ final class ReplyWriter {
             reply.bulk(text.bytes());
             return;
         }
-        String kind = (format.latin() + "   ").substring(0, 3);
+        String kind = (format.latin(3) + "   ").substring(0, 3);
         reply.raw(("=" + (text.length() + 4L) + "\r\n" + kind + ":").getBytes(StandardCharsets.ISO_8859_1));
         reply.raw(text.bytes());
         reply.raw(new byte[] {'\r', '\n'});

@@ -53,7 +53,7 @@ final class Sandbox {
     private static LuaValue[] missingVariable(Call call) {
         LuaString name = Call.text(call.get(2));
         throw call.error("Script attempted to access nonexistent global variable '"
-                + (name == null ? call.get(2).typeName() : name.latin()) + "'");
+                + (name == null ? call.get(2).typeName() : name.excerpt()) + "'");
     }
 
     /// Makes a table and all that it holds read-only, and the metatable of strings.
@@ -91,7 +91,8 @@ final class Sandbox {
         try {
             redis.begin(host);
             LuaValue[] results = call.get();
-            new ReplyWriter(reply, redis.protocol(), host).write(results.length == 0 ? LuaNil.NIL : results[0]);
+            new ReplyWriter(reply, redis.protocol(), host, machine.meter())
+                    .write(results.length == 0 ? LuaNil.NIL : results[0]);
         } catch (ScriptKilledException _) {
             throw new ScriptFailure("ERR Script killed by user with SCRIPT KILL... script: " + code.name() + ", on "
                     + chunk + ":" + machine.line() + ".");
@@ -117,7 +118,7 @@ final class Sandbox {
     static String text(LuaError error) {
         if (error.value() instanceof LuaTable table) {
             LuaString given = Call.text(table.get(ERROR_FIELD));
-            return given == null ? "ERR the script failed with a table that has no field 'err'" : given.latin();
+            return given == null ? "ERR the script failed with a table that has no field 'err'" : given.excerpt();
         }
         return "ERR " + RedisLibrary.shown(error.value());
     }

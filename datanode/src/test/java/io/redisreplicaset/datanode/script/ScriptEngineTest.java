@@ -232,14 +232,74 @@ final class ScriptEngineTest {
                 .isEqualTo("$4\r\n\u0000\u00fe\u0000\u00ff\r\n");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"redis.call('DEL', unpack(t))", "redis.log(3, unpack(t))"})
-    void a_text_that_is_given_many_times_takes_memory_each_time(String call) {
+    @Test
+    void a_text_that_is_given_many_times_takes_memory_each_time() {
+        String call = "redis.call('DEL', unpack(t))";
         script.room = 4 << 20;
 
         String answer = script.run("local s=string.rep('x', 100000) local t={} for i=1,50 do t[i]=s end " + call);
 
         assertThat(answer).startsWith("-ERR not enough memory script: ");
-        assertThat(script.called).noneMatch(line -> line.startsWith("DEL") || line.startsWith("log"));
+        assertThat(script.called).noneMatch(line -> line.startsWith("DEL"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis.error_reply(s)",
+                "string.char(s:byte(1,7000))",
+                "select(2,pcall(error,s))",
+                "select(2,pcall(assert,false,s))",
+                "select(2,pcall(collectgarbage,s))",
+                "select(2,pcall(function() return _G[s] end))",
+                "select(2,pcall(named))",
+                "select(2,pcall(coroutine.wrap(function() error(s,0) end)))",
+                "loadstring('',s)",
+                "tonumber(s,16)"
+            })
+    void a_copy_of_a_text_takes_memory(String copy) {
+        script.room = 4 << 20;
+
+        String answer = script.run("local s=('x'):rep(8000) local named=loadstring('local t={} t.'..s..'()')"
+                + " for i=1,1000 do local copy=" + copy + " end");
+
+        assertThat(answer).contains("not enough memory");
+    }
+
+    @Test
+    void a_script_that_makes_only_numbers_is_ended_where_the_heap_is_full() {
+        script.room = 1 << 20;
+
+        assertThat(script.run("local x for i=1,1e6 do x=i+0.5 end")).contains("not enough memory");
+    }
+
+    @Test
+    void small_results_take_memory_too() {
+        script.room = 1 << 20;
+
+        assertThat(script.run("for i=1,100000 do string.gmatch('x','x') end")).contains("not enough memory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"err", "ok", "big_number"})
+    void a_long_line_of_a_reply_takes_memory(String field) {
+        script.room = 3 << 20;
+
+        assertThat(script.run("return {" + field + "=('1'):rep(2^20)}").length())
+                .isLessThan(200);
+    }
+
+    @Test
+    void a_long_error_is_whole_for_the_script_and_cut_for_the_client() {
+        assertThat(script.run("return #select(2,pcall(error,('x'):rep(1e6)))")).isEqualTo(":1000000\r\n");
+        assertThat(script.run("error(('x'):rep(1e6))").length()).isLessThan(70_000);
+        assertThat(script.run("error({err=('x'):rep(1e6)})").length()).isLessThan(70_000);
+    }
+
+    @Test
+    void a_line_of_the_log_is_cut() {
+        script.run("local s=('x'):rep(2000) redis.log(3,s,s)");
+
+        assertThat(script.called).containsExactly("log 3 " + "x".repeat(1024));
     }
 }

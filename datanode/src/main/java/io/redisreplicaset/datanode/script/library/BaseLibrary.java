@@ -57,7 +57,7 @@ final class BaseLibrary {
         if (call.any(1).isTrue()) {
             return all(call, 1);
         }
-        throw call.error(call.isAbsent(2) ? "assertion failed!" : call.string(2).latin());
+        throw call.isAbsent(2) ? call.error("assertion failed!") : call.error(call.string(2));
     }
 
     private static LuaValue[] all(Call call, int from) {
@@ -75,7 +75,7 @@ final class BaseLibrary {
             throw new LuaError(call.get(1));
         }
         String place = call.machine().place((int) Math.min(level, Integer.MAX_VALUE));
-        throw new LuaError(LuaString.of(place + text));
+        throw new LuaError(text.behind(place, call.meter()));
     }
 
     // ------------------------------------------------------------------ memory
@@ -86,7 +86,7 @@ final class BaseLibrary {
     }
 
     private static LuaValue[] collectGarbage(Call call) {
-        String option = call.isAbsent(1) ? "collect" : call.string(1).latin();
+        String option = call.isAbsent(1) ? "collect" : call.string(1).excerpt();
         return switch (option) {
             case "count" -> Call.result(usedKilobytes());
             case "step" -> Call.result(false);
@@ -184,6 +184,7 @@ final class BaseLibrary {
         if (base < 2 || base > 36) {
             throw call.badArgument(2, "base out of range");
         }
+        call.meter().take(3L * text.length()); // as characters, stripped, in lower case
         Double number = digits(text.beforeNul().strip().toLowerCase(Locale.ROOT), (int) base);
         return Call.results(number == null ? LuaNil.NIL : LuaNumber.of(number));
     }

@@ -187,9 +187,8 @@ final class Formatting {
             result.add(text);
             return;
         }
-        String shown = text.beforeNul();
-        boolean isCut = precision != NO_PRECISION && shown.length() > precision;
-        result.add(padded(isCut ? shown.substring(0, precision) : shown));
+        String shown = text.beforeNul(precision == NO_PRECISION ? LONG_STRING : precision);
+        result.add(padded(shown));
     }
 
     /// A string as a script would write it.

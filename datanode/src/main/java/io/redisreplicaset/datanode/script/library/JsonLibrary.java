@@ -127,8 +127,8 @@ final class JsonLibrary {
         if (call.get(1) instanceof LuaBoolean truth) {
             return truth.isTrue() ? 1 : 0;
         }
-        LuaString wanted = call.string(1);
-        int index = options.indexOf(wanted.latin());
+        String wanted = call.string(1).excerpt();
+        int index = options.indexOf(wanted);
         if (index < 0) {
             throw call.badArgument(1, "invalid option '" + wanted + "'");
         }

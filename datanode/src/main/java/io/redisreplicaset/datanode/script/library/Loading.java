@@ -21,13 +21,12 @@ final class Loading {
 
     private static LuaValue[] loadString(Call call) {
         LuaString source = call.string(1);
-        return compile(
-                call, source, call.isAbsent(2) ? source.latin() : call.string(2).latin());
+        return compile(call, source, (call.isAbsent(2) ? source : call.string(2)).excerpt());
     }
 
     private static LuaValue[] load(Call call) {
         LuaFunction reader = call.function(1);
-        String chunk = call.isAbsent(2) ? "=(load)" : call.string(2).latin();
+        String chunk = call.isAbsent(2) ? "=(load)" : call.string(2).excerpt();
         LuaText source = new LuaText(call.meter());
         while (true) {
             LuaValue[] results = call.machine().call(reader);
@@ -44,7 +43,7 @@ final class Loading {
     }
 
     private static LuaValue[] compile(Call call, LuaString source, String chunk) {
-        call.meter().take(Prototype.BYTES_A_BYTE * source.length());
+        call.meter().take(Prototype.BYTES_A_BYTE * source.length() + chunk.length());
         try {
             return Call.results(new Closure(Prototype.compile(source, chunk)));
         } catch (LuaError refused) {

@@ -74,6 +74,7 @@ final class StringLibrary {
     }
 
     private static LuaValue[] characters(Call call) {
+        call.meter().take(call.count());
         byte[] bytes = new byte[call.count()];
         for (int i = 0; i < bytes.length; i++) {
             int code = (int) call.whole(i + 1);

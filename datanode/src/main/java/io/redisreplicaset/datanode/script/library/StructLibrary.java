@@ -15,6 +15,9 @@ final class StructLibrary {
     private static final int LONG_BYTES = 8;
     private static final int MOST_RESULTS = 8000;
 
+    /// What an unpacked value takes beside its bytes.
+    private static final int VALUE_BYTES = 40;
+
     private StructLibrary() {}
 
     static void install(Machine machine) {
@@ -96,7 +99,7 @@ final class StructLibrary {
                         size = lastSize(call, values);
                         require(call, data, at, size);
                     }
-                    values.add(new LuaString(Arrays.copyOfRange(data, at, at + size)));
+                    values.add(part(call, data, at, at + size));
                 }
                 case 's' -> {
                     int end = at;
@@ -106,12 +109,12 @@ final class StructLibrary {
                     if (end == data.length) {
                         throw call.error("unfinished string in data");
                     }
-                    values.add(new LuaString(Arrays.copyOfRange(data, at, end)));
+                    values.add(part(call, data, at, end));
                     size = end + 1 - at;
                 }
                 default -> values.add(whole(data, at, option, format));
             }
-            call.meter().take(size);
+            call.meter().take(VALUE_BYTES);
             at += size;
         }
         values.add(LuaNumber.of(at + 1));
@@ -163,5 +166,10 @@ final class StructLibrary {
             total += format.padding(option, total) + format.size();
         }
         return Call.result(total);
+    }
+
+    private static LuaString part(Call call, byte[] data, int from, int to) {
+        call.meter().take(to - from);
+        return new LuaString(Arrays.copyOfRange(data, from, to));
     }
 }

@@ -71,7 +71,11 @@ public final class Call {
 
     /// An error that tells the line of the script that called.
     public LuaError error(String text) {
-        return new LuaError(LuaString.of(machine.place(1) + text));
+        return error(LuaString.of(text));
+    }
+
+    public LuaError error(LuaString text) {
+        return new LuaError(text.behind(machine.place(1), meter()));
     }
 
     /// An argument is not what it must be.

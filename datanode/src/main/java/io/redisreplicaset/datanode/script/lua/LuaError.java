@@ -33,17 +33,21 @@ public final class LuaError extends RuntimeException {
     }
 
     /// Puts a place before the text, unless it has one or needs none.
-    void place(String where) {
+    void place(String where, Meter meter) {
         if (!isPlaced) {
-            value = LuaString.of(where + value);
+            placeAgain(where, meter);
             isPlaced = true;
         }
     }
 
     /// Puts a further place before a text: that of who resumed a coroutine.
-    void placeAgain(String where) {
+    void placeAgain(String where, Meter meter) {
         if (value instanceof LuaString text) {
-            value = LuaString.of(where + text);
+            try {
+                value = text.behind(where, meter);
+            } catch (LuaError noMemory) {
+                value = noMemory.value;
+            }
         }
     }
 
@@ -66,6 +70,6 @@ public final class LuaError extends RuntimeException {
 
     @Override
     public String getMessage() {
-        return value instanceof LuaString text ? text.latin() : "(error object is a " + value.typeName() + " value)";
+        return value instanceof LuaString text ? text.excerpt() : "(error object is a " + value.typeName() + " value)";
     }
 }

@@ -7,6 +7,9 @@ import java.util.Arrays;
 public final class LuaString implements LuaValue {
     public static final LuaString EMPTY = new LuaString(new byte[0]);
 
+    /// So much of a string is in a message.
+    public static final int EXCERPT_BYTES = 64 * 1024;
+
     private final byte[] bytes;
     private int hash;
 
@@ -37,6 +40,26 @@ public final class LuaString implements LuaValue {
     /// The bytes as characters, one each.
     public String latin() {
         return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /// The same of its beginning.
+    public String latin(int most) {
+        return new String(bytes, 0, Math.min(most, bytes.length), StandardCharsets.ISO_8859_1);
+    }
+
+    /// As much of [#latin] as belongs in a message: to copy that takes little, however long the string is.
+    public String excerpt() {
+        return latin(EXCERPT_BYTES);
+    }
+
+    /// A copy with some characters before it.
+    ///
+    /// @throws LuaError there is no memory for it
+    public LuaString behind(String latin, Meter meter) {
+        meter.take((long) latin.length() + bytes.length);
+        byte[] both = Arrays.copyOf(of(latin).bytes, latin.length() + bytes.length);
+        System.arraycopy(bytes, 0, both, latin.length(), bytes.length);
+        return new LuaString(both);
     }
 
     /// The order of the bytes, as in the C locale.
@@ -76,7 +99,12 @@ public final class LuaString implements LuaValue {
 
     /// The same as [#latin], as far as a function of C would read it.
     public String beforeNul() {
-        String text = latin();
+        return beforeNul(bytes.length);
+    }
+
+    /// The same of its beginning.
+    public String beforeNul(int most) {
+        String text = latin(most);
         int nul = text.indexOf(0);
         return nul < 0 ? text : text.substring(0, nul);
     }

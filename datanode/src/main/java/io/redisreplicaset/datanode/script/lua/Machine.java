@@ -30,6 +30,9 @@ public final class Machine {
     private static final int FRAME_BYTES = 96;
     private static final int REFERENCE_BYTES = 4;
 
+    /// What a native function may make without asking the meter itself: a short string, an iterator, a coroutine.
+    private static final int RESULT_BYTES = 64;
+
     private final Meter meter;
     private final LuaTable globals;
     private final Operators operators = new Operators(this);
@@ -200,10 +203,11 @@ public final class Machine {
 
     private LuaValue[] runNative(NativeFunction function, LuaValue[] arguments) {
         try {
+            meter.take(RESULT_BYTES);
             return function.body.run(new Call(this, arguments));
         } catch (LuaError error) {
             // No line of the script is to blame, unless the function said so.
-            error.place("");
+            error.place("", meter);
             throw error;
         }
     }
@@ -252,7 +256,7 @@ public final class Machine {
     ///
     /// @throws LuaError none of them does, up to the native function that waits
     private void unwind(LuaError error) {
-        error.place(place(0));
+        error.place(place(0), meter);
         while (true) {
             switch (running.top) {
                 case Running frame -> {
@@ -277,7 +281,7 @@ public final class Machine {
                         deliver(Call.results(LuaBoolean.FALSE, error.value()));
                         return;
                     }
-                    error.placeAgain(place(0));
+                    error.placeAgain(place(0), meter);
                 }
             }
         }
@@ -390,7 +394,7 @@ public final class Machine {
         }
         if (hasWaiting) {
             LuaError error = new LuaError("attempt to yield across metamethod/C-call boundary");
-            error.place("");
+            error.place("", meter);
             throw error;
         }
         deliver(leaveCoroutine(results));

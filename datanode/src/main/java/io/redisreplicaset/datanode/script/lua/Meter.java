@@ -24,10 +24,15 @@ public final class Meter {
     }
 
     /// One call, one turn of a loop, or as much work.
+    ///
+    /// @throws LuaError no memory is left
     public void step() {
         if (--stepsLeft <= 0) {
             stepsLeft = STEPS;
             watch.working();
+            // Numbers take memory, too, and nobody counts them.
+            room = 0;
+            take(1);
         }
     }
 
