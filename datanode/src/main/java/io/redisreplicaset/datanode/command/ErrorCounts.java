@@ -15,12 +15,23 @@ public final class ErrorCounts {
     private final Map<String, Long> counts = new TreeMap<>();
 
     void answered(String error) {
-        int space = error.indexOf(' ');
-        int length = space < 0 ? error.length() : space;
-        String kind = length > MAX_KIND_LENGTH ? "ERR" : error.substring(0, length);
+        String kind = kind(error);
         if (counts.size() < MAX_KINDS || counts.containsKey(kind)) {
             counts.merge(kind, 1L, Long::sum);
         }
+    }
+
+    /// It becomes a name in INFO, and a script chooses it: nothing stays in it that ends a name or a line.
+    private static String kind(String error) {
+        StringBuilder kind = new StringBuilder();
+        for (int i = 0; i < error.length() && error.charAt(i) > ' '; i++) {
+            if (i == MAX_KIND_LENGTH) {
+                return "ERR";
+            }
+            char c = error.charAt(i);
+            kind.append(c == ':' || c == '#' || c > '~' ? '_' : c);
+        }
+        return kind.toString();
     }
 
     public long of(String kind) {

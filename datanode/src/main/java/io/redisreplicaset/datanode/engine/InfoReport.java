@@ -78,8 +78,10 @@ public final class InfoReport {
             this.text = text;
         }
 
+        /// Line ends in the value become blanks: it may be a client's, and Sentinels act on what they read here.
         public Lines add(String name, String value) {
-            text.append(name).append(':').append(value).append("\r\n");
+            String oneLine = value.replace('\r', ' ').replace('\n', ' ');
+            text.append(name).append(':').append(oneLine).append("\r\n");
             return this;
         }
 

@@ -214,4 +214,24 @@ final class InfoReportTest {
 
         assertThat(lines("stats")).contains("expired_keys:1").noneMatch(line -> line.equals("expired_stale_perc:0.00"));
     }
+
+    @Test
+    void an_error_of_a_script_forges_no_lines() {
+        client.send("EVAL_RO", "return {err='x\\r\\nrole:slave\\r\\ny z'}", "0");
+        node.turn();
+        client.send("EVAL_RO", "return {err='a:b#c\\133 z'}", "0");
+        node.turn();
+
+        assertThat(lines("errorstats"))
+                .containsExactly("# Errorstats", "errorstat_a_b_c_:count=1", "errorstat_x:count=1");
+    }
+
+    @Test
+    void a_value_forges_no_lines() {
+        StringBuilder text = new StringBuilder();
+
+        new InfoReport.Lines(text).add("master_host", "a\r\nrole:master");
+
+        assertThat(text).hasToString("master_host:a  role:master\r\n");
+    }
 }

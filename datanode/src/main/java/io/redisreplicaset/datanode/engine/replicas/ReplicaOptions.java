@@ -82,6 +82,10 @@ public final class ReplicaOptions {
             throw new ErrorReply("ERR REPLCONF ip-address: wanted at most " + MAX_ADDRESS_LENGTH + " characters, got "
                     + address.length());
         }
+        // It is shown in INFO, among fields that commas part.
+        if (address.chars().anyMatch(c -> c <= ' ' || c == ',')) {
+            throw new ErrorReply("ERR REPLCONF ip-address: wanted no blanks, control characters or commas");
+        }
         return address;
     }
 

@@ -323,4 +323,13 @@ final class ReplicationTest {
         assertThat(upstream.heard()).containsExactly(probe + ":64");
         assertThat(upstream.isOver()).isFalse();
     }
+
+    @Test
+    void the_address_of_a_replica_forges_neither_lines_nor_fields() {
+        var client = new FakeReplica(node, 7002).client;
+
+        assertThat(client.send("REPLCONF", "ip-address", "a\r\nrole:slave")).startsWith("-ERR ");
+        assertThat(client.send("REPLCONF", "ip-address", "a,port=1")).startsWith("-ERR ");
+        assertThat(client.send("REPLCONF", "ip-address", "fe80::1%eth0")).isEqualTo("+OK");
+    }
 }
