@@ -3,13 +3,19 @@ package io.redisreplicaset.datanode.command;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The connected clients by id, in the order in which they came.
 public final class ClientRegistry {
     private final Map<Long, Client> byId = new LinkedHashMap<>();
-    private final RequestRoom requestRoom = new RequestRoom(Runtime.getRuntime().maxMemory() / 2);
+    private final RequestRoom requestRoom;
     private long nextId = 1;
+
+    /// @param heapHas whether so many bytes of the heap are free for requests
+    public ClientRegistry(LongPredicate heapHas) {
+        requestRoom = new RequestRoom(Runtime.getRuntime().maxMemory() / 2, heapHas);
+    }
 
     /// What their requests may take of the heap.
     public RequestRoom requestRoom() {

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /// The heap that requests take which have not arrived whole, or wait in a transaction or for the end of a pause,
 /// and the names that clients watch, listen to or go by: those of all clients together. Without a bound a few clients
@@ -18,11 +19,24 @@ public final class RequestRoom {
     /// So much of a client's own name is a part of what every connection takes: a usual name is never refused.
     private static final int FREE_NAME_CHARACTERS = 64;
 
+    /// By so much it may grow before the heap is asked again.
+    private static final int UNASKED_BYTES = 1 << 20;
+
     private final long mostBytes;
+    private final LongPredicate heapHas;
     private long takenBytes;
 
+    /// The least that was taken since the heap last said yes.
+    private long confirmedBytes;
+
     public RequestRoom(long mostBytes) {
+        this(mostBytes, _ -> true);
+    }
+
+    /// @param heapHas whether so many bytes are really free: others, such as functions, may hold what is meant for this
+    public RequestRoom(long mostBytes, LongPredicate heapHas) {
         this.mostBytes = mostBytes;
+        this.heapHas = heapHas;
     }
 
     /// Notes that a client's buffer has another size.
@@ -32,7 +46,19 @@ public final class RequestRoom {
 
     /// Whether there is room for a buffer of so many bytes. One that grows is copied: for a moment there are both.
     public boolean has(long bytes) {
-        return takenBytes + bytes <= mostBytes;
+        return takenBytes + bytes <= mostBytes && isInHeap(bytes);
+    }
+
+    private boolean isInHeap(long bytes) {
+        confirmedBytes = Math.min(confirmedBytes, takenBytes);
+        if (takenBytes + bytes - confirmedBytes <= UNASKED_BYTES) {
+            return true;
+        }
+        boolean isFree = heapHas.test(bytes);
+        if (isFree) {
+            confirmedBytes = takenBytes + bytes;
+        }
+        return isFree;
     }
 
     /// The same for the few kilobytes that a read leaves behind. There is more room for those: who sends nothing large

@@ -40,7 +40,7 @@ public final class EngineCore {
     private final Propagation propagation;
     private final Journal journal;
     private final ReplyGate replyGate = new ReplyGate();
-    private final ClientRegistry clients = new ClientRegistry();
+    private final ClientRegistry clients = new ClientRegistry(this::hasHeapForRequests);
     private final PubSub pubSub = new PubSub(clients.requestRoom());
     private final KeyspaceEvents events = new KeyspaceEvents(pubSub);
     private final Invalidations invalidations = new Invalidations(clients);
@@ -90,6 +90,10 @@ public final class EngineCore {
         this.runId = newId();
         this.startedMillis = clock.unixMillis();
         this.access = new AccessControl(AllCommands.known(), settings, clock::unixMillis, random);
+    }
+
+    private boolean hasHeapForRequests(long bytes) {
+        return freeHeap.hasForRequests(bytes, clock.nanos());
     }
 
     /// 40 random hex digits.

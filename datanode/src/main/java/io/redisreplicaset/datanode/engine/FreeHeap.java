@@ -14,9 +14,13 @@ final class FreeHeap {
     /// This part stays for small things. It has the young generation in it, where no large array fits.
     private static final int KEPT_PART = 6;
 
+    private static final long PAUSE_NANOS = 1_000_000_000;
+
     private final long keptBytes;
     private final LongSupplier free;
     private final Runnable collector;
+    private boolean hasCollectedInVain;
+    private long collectedNanos;
 
     FreeHeap(Runtime runtime) {
         this(
@@ -34,10 +38,28 @@ final class FreeHeap {
 
     /// Collects garbage before it says no, as the JVM would before it gives up.
     boolean has(long bytes) {
-        if (bytes <= LARGE_BYTES || free.getAsLong() - keptBytes >= bytes) {
+        if (bytes <= LARGE_BYTES || isFree(bytes)) {
             return true;
         }
         collector.run();
+        return isFree(bytes);
+    }
+
+    /// The same for requests that add up, however small each is. Thousands of those may be refused in a row, so after a
+    /// collection that has not helped there is none for them for a second.
+    boolean hasForRequests(long bytes, long nowNanos) {
+        if (bytes > LARGE_BYTES) {
+            return has(bytes);
+        }
+        if (!isFree(bytes) && (!hasCollectedInVain || nowNanos - collectedNanos >= PAUSE_NANOS)) {
+            collector.run();
+            collectedNanos = nowNanos;
+            hasCollectedInVain = !isFree(bytes);
+        }
+        return isFree(bytes);
+    }
+
+    private boolean isFree(long bytes) {
         return free.getAsLong() - keptBytes >= bytes;
     }
 }

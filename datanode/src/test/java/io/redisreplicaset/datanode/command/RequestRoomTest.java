@@ -49,4 +49,23 @@ final class RequestRoomTest {
         room.letGo(name);
         assertThat(room.takenBytes()).isZero();
     }
+
+    @Test
+    void asks_the_heap_whenever_it_has_grown_by_a_megabyte() {
+        boolean[] isFree = {true};
+        RequestRoom large = new RequestRoom(Long.MAX_VALUE, _ -> isFree[0]);
+        Request set = Request.of("SET", "a", "x".repeat(900_000));
+        Request first = large.keep(set);
+        Request second = large.keep(set);
+        large.letGo(first);
+        large.letGo(second);
+
+        isFree[0] = false;
+        Request _ = large.keep(set);
+
+        assertThatThrownBy(() -> large.keep(set)).hasMessageStartingWith("OOM ");
+        assertThat(large.has(100)).isTrue();
+        isFree[0] = true;
+        assertThat(large.has(900_000)).isTrue();
+    }
 }

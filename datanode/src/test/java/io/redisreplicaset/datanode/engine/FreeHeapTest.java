@@ -32,4 +32,15 @@ final class FreeHeapTest {
         freeBytes = 2 * MB;
         assertThat(heap.has(MB)).isTrue();
     }
+
+    @Test
+    void a_row_of_refused_requests_collects_once_a_second() {
+        freeBytes = 2 * MB;
+        garbageBytes = 0;
+        assertThat(heap.hasForRequests(MB, 0)).isFalse();
+
+        garbageBytes = 20 * MB;
+        assertThat(heap.hasForRequests(MB, 1_000)).isFalse();
+        assertThat(heap.hasForRequests(MB, 1_000_000_000)).isTrue();
+    }
 }
