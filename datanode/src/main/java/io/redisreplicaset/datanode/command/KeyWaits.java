@@ -15,8 +15,13 @@ import org.jspecify.annotations.Nullable;
 /// Clients that wait until a key holds something for them (BLPOP and its relatives), by key and in the order in which
 /// they came. A change of a key costs nothing where nobody waits for it.
 public final class KeyWaits {
-    /// A key of a database.
-    public record Place(int database, KeyBytes key) {}
+    /// A key of a database. It has an order, by which a map finds it quickly among names that have the same hash.
+    public record Place(int database, KeyBytes key) implements Comparable<Place> {
+        @Override
+        public int compareTo(Place other) {
+            return database == other.database ? key.compareTo(other.key) : Integer.compare(database, other.database);
+        }
+    }
 
     /// Who waits for one key, by their tickets.
     private static final class Line {

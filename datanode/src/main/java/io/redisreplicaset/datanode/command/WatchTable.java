@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.command;
 
+import io.redisreplicaset.datanode.command.KeyWaits.Place;
 import io.redisreplicaset.datanode.command.WatchedKeys.Watch;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// Who hears of the changes of which key: transactions that rest on it (WATCH), clients that wait for it, and clients
 /// that keep a copy of its value.
 public final class WatchTable {
-    private record Place(int database, KeyBytes key) {}
-
     private final Map<Place, List<Watch>> watchers = new HashMap<>();
     private final KeyWaits waits = new KeyWaits();
     private final RequestRoom room;
@@ -47,10 +46,10 @@ public final class WatchTable {
                 return watch;
             }
         }
-        room.keep(place.key);
+        room.keep(place.key());
         StoredKey stored = database.find(key);
         boolean isExpired = stored != null && stored.isExpired(nowMillis);
-        Watch watch = new Watch(watcher, place.database, place.key, isExpired);
+        Watch watch = new Watch(watcher, place.database(), place.key(), isExpired);
         watchers.computeIfAbsent(place, p -> new ArrayList<>(1)).add(watch);
         watcher.keys().add(watch);
         strictWatches += watcher.missesNothing() ? 1 : 0;
@@ -121,9 +120,9 @@ public final class WatchTable {
         waits.replaced(before);
         for (Map.Entry<Place, List<Watch>> watcher : watchers.entrySet()) {
             Place place = watcher.getKey();
-            if (place.database == before.index()) {
-                boolean wasThere = before.find(place.key.bytes()) != null;
-                StoredKey next = after == null ? null : after.find(place.key.bytes());
+            if (place.database() == before.index()) {
+                boolean wasThere = before.find(place.key().bytes()) != null;
+                StoredKey next = after == null ? null : after.find(place.key().bytes());
                 boolean isExpired = next != null && next.isExpired(nowMillis);
                 boolean isGone = next == null || isExpired;
                 watcher.getValue().forEach(watch -> replaced(watch, wasThere, isGone, isExpired));

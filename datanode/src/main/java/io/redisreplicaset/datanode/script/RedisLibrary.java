@@ -16,7 +16,6 @@ import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.NativeFunction;
 import io.redisreplicaset.datanode.script.lua.NumberText;
 import io.redisreplicaset.datanode.text.FloatText;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// `redis`: what a script can ask of the server.
@@ -35,8 +34,6 @@ final class RedisLibrary {
 
     /// Whatever memory there is, one array has to hold them.
     private static final int MOST_TEXT_BYTES = Integer.MAX_VALUE / 2;
-
-    private static final Pattern LINE_END = Pattern.compile("[\\r\\n]++$");
 
     private final RespWriter reply;
     private final Library table;
@@ -208,9 +205,17 @@ final class RedisLibrary {
             return Call.results(error(call.meter(), "ERR wrong number or type of arguments", false));
         }
         call.meter().take(3L * text.length()); // as characters, trimmed, with its code
-        String given = LINE_END.matcher(text.beforeNul()).replaceFirst("");
+        String given = withoutLineEnd(text.beforeNul());
         String bare = given.startsWith("-") ? given.substring(1) : given;
         return Call.results(error(call.meter(), bare.indexOf(' ') < 0 ? "ERR " + bare : bare, false));
+    }
+
+    private static String withoutLineEnd(String text) {
+        int end = text.length();
+        while (end > 0 && (text.charAt(end - 1) == '\r' || text.charAt(end - 1) == '\n')) {
+            end--;
+        }
+        return text.substring(0, end);
     }
 
     private static LuaValue[] statusReply(Call call) {

@@ -11,6 +11,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class KeyWaitsTest {
     private final EngineUnderTest node = new EngineUnderTest();
@@ -102,5 +105,18 @@ final class KeyWaitsTest {
         waits.serve(new Place(0, key("a")), served::isEmpty, served::add);
 
         assertThat(served).containsExactly(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP", "WATCH"})
+    @Timeout(5)
+    void names_with_the_same_hash_stall_nobody(String command) {
+        List<String> words = new ArrayList<>(List.of(command));
+        for (int i = 1 << 15; i < 1 << 16; i++) {
+            words.add(Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB"));
+        }
+        words.add("0");
+
+        assertThat(node.client().send(words.toArray(String[]::new))).doesNotStartWith("-");
     }
 }

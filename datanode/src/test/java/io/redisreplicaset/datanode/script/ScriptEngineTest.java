@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -301,5 +302,16 @@ final class ScriptEngineTest {
         script.run("local s=('x'):rep(2000) redis.log(3,s,s)");
 
         assertThat(script.called).containsExactly("log 3 " + "x".repeat(1024));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis.error_reply(('\\n'):rep(2e5)..'x')",
+                "string.format(('%d'):rep(7000)..('x'):rep(2e7),('x'):rep(7000):byte(1,-1))"
+            })
+    @Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_long_text_is_gone_through_once(String call) {
+        assertThat(script.run(call + " return 1")).isEqualTo(":1\r\n");
     }
 }

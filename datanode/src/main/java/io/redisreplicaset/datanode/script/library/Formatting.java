@@ -6,6 +6,7 @@ import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaText;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.NumberText;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /// `string.format`, which writes as C does.
@@ -85,7 +86,7 @@ final class Formatting {
         if (at - start > FLAGS.length()) {
             throw call.error("invalid format (repeated flags)");
         }
-        flags = format.latin().substring(start, at);
+        flags = new String(format.bytes(), start, at - start, StandardCharsets.ISO_8859_1);
         width = Math.max(0, digits());
         precision = NO_PRECISION;
         if (character() == '.') {

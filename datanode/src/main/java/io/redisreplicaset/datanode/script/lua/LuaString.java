@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// Bytes that nobody changes.
-public final class LuaString implements LuaValue {
+public final class LuaString implements LuaValue, Comparable<LuaString> {
     public static final LuaString EMPTY = new LuaString(new byte[0]);
 
     /// So much of a string is in a message.
@@ -63,7 +63,8 @@ public final class LuaString implements LuaValue {
     }
 
     /// The order of the bytes, as in the C locale.
-    int compareTo(LuaString other) {
+    @Override
+    public int compareTo(LuaString other) {
         return Arrays.compareUnsigned(bytes, other.bytes);
     }
 
