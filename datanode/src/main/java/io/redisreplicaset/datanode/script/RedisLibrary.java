@@ -147,7 +147,7 @@ final class RedisLibrary {
             call.meter().take(reply.length());
             result = new ReplyReader(call.meter(), reply).read();
         } catch (ScriptFailure refused) {
-            result = error(call.meter(), refused.text(), refused.isCounted());
+            result = error(call.meter(), LuaString.encoded(refused.text()), refused.isCounted());
         }
         if (raises && result instanceof LuaTable table && !table.get("err").isNil()) {
             throw new LuaError(table);
@@ -278,7 +278,7 @@ final class RedisLibrary {
                 line.append(i == 2 ? "" : " ").append(word.latin(MOST_LOG_BYTES - line.length()));
             }
         }
-        log.log((int) level.asLong(), line.toString());
+        log.log((int) level.asLong(), LuaString.decoded(line.toString()));
         return Call.nothing();
     }
 }

@@ -98,7 +98,8 @@ final class Sandbox {
                     + chunk + ":" + machine.line() + ".");
         } catch (LuaError error) {
             String place = error.source().isEmpty() ? "" : ", on " + error.source() + ":" + error.line() + ".";
-            throw new ScriptFailure(text(error) + " script: " + code.name() + place, isCounted(error));
+            throw new ScriptFailure(
+                    text(error) + " script: " + code.name() + LuaString.decoded(place), isCounted(error));
         } finally {
             redis.end();
             machine.forget();
@@ -118,9 +119,11 @@ final class Sandbox {
     static String text(LuaError error) {
         if (error.value() instanceof LuaTable table) {
             LuaString given = Call.text(table.get(ERROR_FIELD));
-            return given == null ? "ERR the script failed with a table that has no field 'err'" : given.excerpt();
+            return given == null
+                    ? "ERR the script failed with a table that has no field 'err'"
+                    : LuaString.decoded(given.excerpt());
         }
-        return "ERR " + RedisLibrary.shown(error.value());
+        return "ERR " + LuaString.decoded(RedisLibrary.shown(error.value()));
     }
 
     private static boolean isCounted(LuaError error) {

@@ -25,7 +25,7 @@ record Shebang(boolean isThere, Set<ScriptFlag> flags, byte[] body) {
             throw new ScriptFailure("ERR Invalid script shebang");
         }
         String[] words =
-                new String(source, 0, end, StandardCharsets.ISO_8859_1).strip().split("\\s+");
+                new String(source, 0, end, StandardCharsets.UTF_8).strip().split("\\s+");
         if (!words[0].equals(BEGINNING + "lua")) {
             throw new ScriptFailure("ERR Unexpected engine in script shebang: " + words[0]);
         }

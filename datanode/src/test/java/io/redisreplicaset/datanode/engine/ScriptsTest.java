@@ -402,4 +402,10 @@ final class ScriptsTest {
         assertThat(eval("local t=redis.call('TIME')[1] for i=1,1000000 do end return redis.call('TIME')[1] ~= t"))
                 .isEqualTo(":1");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"error('é')", "error({err='E é'})", "return 1 'é'", "loadstring('error()','é')()"})
+    void an_error_reaches_the_client_in_the_bytes_of_the_script(String source) {
+        assertThat(eval(source)).startsWith("-").contains("\u00c3\u00a9"); // its two bytes
+    }
 }

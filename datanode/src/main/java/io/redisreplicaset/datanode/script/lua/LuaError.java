@@ -70,6 +70,8 @@ public final class LuaError extends RuntimeException {
 
     @Override
     public String getMessage() {
-        return value instanceof LuaString text ? text.excerpt() : "(error object is a " + value.typeName() + " value)";
+        return value instanceof LuaString text
+                ? LuaString.decoded(text.excerpt())
+                : "(error object is a " + value.typeName() + " value)";
     }
 }

@@ -23,6 +23,16 @@ public final class LuaString implements LuaValue, Comparable<LuaString> {
         return new LuaString(latin.getBytes(StandardCharsets.ISO_8859_1));
     }
 
+    /// What such characters say to a client or in the log, where text is UTF-8.
+    public static String decoded(String latin) {
+        return new String(of(latin).bytes, StandardCharsets.UTF_8);
+    }
+
+    /// The way back of [#decoded].
+    public static String encoded(String text) {
+        return new LuaString(text.getBytes(StandardCharsets.UTF_8)).latin();
+    }
+
     /// The bytes themselves, not to be changed.
     public byte[] bytes() {
         return bytes;
