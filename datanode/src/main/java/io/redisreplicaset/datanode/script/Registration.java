@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.script;
 
-import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.script.lua.Call;
 import io.redisreplicaset.datanode.script.lua.LuaFunction;
 import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
+import io.redisreplicaset.datanode.script.lua.Meter;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;

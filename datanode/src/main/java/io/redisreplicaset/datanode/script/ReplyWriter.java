@@ -1,12 +1,12 @@
 package io.redisreplicaset.datanode.script;
 
-import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.resp.RespWriter;
 import io.redisreplicaset.datanode.script.lua.LuaBoolean;
 import io.redisreplicaset.datanode.script.lua.LuaNumber;
 import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
+import io.redisreplicaset.datanode.script.lua.Meter;
 import io.redisreplicaset.datanode.text.FloatText;
 import java.nio.charset.StandardCharsets;
 

@@ -4,7 +4,6 @@ import io.redisreplicaset.datanode.script.lua.Call;
 import io.redisreplicaset.datanode.script.lua.LuaBoolean;
 import io.redisreplicaset.datanode.script.lua.LuaHandle;
 import io.redisreplicaset.datanode.script.lua.LuaNumber;
-import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.Machine;
