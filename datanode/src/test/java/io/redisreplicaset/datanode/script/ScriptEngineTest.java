@@ -314,4 +314,13 @@ final class ScriptEngineTest {
     void a_long_text_is_gone_through_once(String call) {
         assertThat(script.run(call + " return 1")).isEqualTo(":1\r\n");
     }
+
+    /// So it is also asked whether it may go on: a few steps of such a script copy billions of values.
+    @Test
+    void a_list_of_results_takes_memory_each_time_that_it_is_passed_on() {
+        script.room = 1 << 20;
+
+        assertThat(script.run("local function f(n) if n>0 then return 1,1,1,f(n-1) end end return select('#',f(1000))"))
+                .contains("not enough memory");
+    }
 }

@@ -27,7 +27,12 @@ public final class Meter {
     ///
     /// @throws LuaError no memory is left
     public void step() {
-        if (--stepsLeft <= 0) {
+        steps(1);
+    }
+
+    void steps(int count) {
+        stepsLeft -= count;
+        if (stepsLeft <= 0) {
             stepsLeft = STEPS;
             watch.working();
             // Numbers take memory, too, and nobody counts them.

@@ -5,6 +5,9 @@ import java.util.Arrays;
 
 /// Carries out the instructions of functions.
 final class Processor {
+    /// To copy so many is about one step of work.
+    private static final int FEW_VALUES = 64;
+
     private final Machine machine;
     private final Operators operators;
     private final LuaTable globals;
@@ -61,7 +64,7 @@ final class Processor {
                 fill(
                         (LuaTable) registers[a],
                         c / Op.COUNT_LIMIT,
-                        frame.values(b, c % Op.COUNT_LIMIT, op != Op.SET_ELEMENTS));
+                        values(frame, b, c % Op.COUNT_LIMIT, op != Op.SET_ELEMENTS));
             case Op.NEW_FUNCTION ->
                 registers[a] = function(frame, frame.prototype.functions().get(b));
             case Op.END_VARIABLES -> frame.endVariables(a);
@@ -128,16 +131,16 @@ final class Processor {
         int a = code[at + 1];
         int b = code[at + 2];
         switch (op) {
-            case Op.CALL, Op.CALL_OPEN -> machine.begin(frame.registers[a], frame.values(a + 1, b, op == Op.CALL_OPEN));
+            case Op.CALL, Op.CALL_OPEN -> machine.begin(frame.registers[a], values(frame, a + 1, b, op == Op.CALL_OPEN));
             case Op.CALL_LAST, Op.CALL_LAST_OPEN -> {
-                LuaValue[] arguments = frame.values(a + 1, b, op == Op.CALL_LAST_OPEN);
+                LuaValue[] arguments = values(frame, a + 1, b, op == Op.CALL_LAST_OPEN);
                 if (frame.registers[a] instanceof Closure closure) {
                     machine.replace(frame, closure, arguments);
                 } else {
                     machine.begin(frame.registers[a], arguments);
                 }
             }
-            case Op.RETURN, Op.RETURN_OPEN -> machine.finish(frame, frame.values(a, b, op == Op.RETURN_OPEN));
+            case Op.RETURN, Op.RETURN_OPEN -> machine.finish(frame, values(frame, a, b, op == Op.RETURN_OPEN));
             case Op.CALL_ITERATOR -> machine.begin(frame.registers[a], frame.values(a + 1, 2, false));
             default -> {
                 if (!loop(frame, op, a, b)) {
@@ -145,6 +148,15 @@ final class Processor {
                 }
             }
         }
+    }
+
+    /// Open values may be very many, and are copied.
+    private LuaValue[] values(Running frame, int from, int count, boolean withOpen) {
+        if (withOpen && frame.open.length > FEW_VALUES) {
+            machine.meter().take((long) frame.open.length * Integer.BYTES);
+            machine.meter().steps(frame.open.length / FEW_VALUES);
+        }
+        return frame.values(from, count, withOpen);
     }
 
     /// @return whether it has said where to go on
