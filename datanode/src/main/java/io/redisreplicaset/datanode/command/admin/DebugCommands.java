@@ -211,7 +211,12 @@ final class DebugCommands {
                 throw new ErrorReply("ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.");
             }
         }
-        in.node().control().reload(save, flush, merge);
+        try {
+            in.node().control().reload(save, flush, merge);
+        } finally {
+            // What a transaction has changed so far is history now, and WAIT has to wait for it.
+            in.client().lastWriteOffset(in.node().replication().offset());
+        }
         in.reply().ok();
     }
 
