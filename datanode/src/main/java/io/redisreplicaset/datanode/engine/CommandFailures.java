@@ -37,11 +37,23 @@ final class CommandFailures {
     /// @param spec null where the request names no command
     void note(Client client, @Nullable CommandSpec spec, Request request, String error) {
         node.stats().failedWith(error);
-        if (client.isUpstream() && unapplied == null) {
-            unapplied = spec == null
-                    ? new UnappliedCommand(CommandLookup.nameIn(request), error)
-                    : new UnappliedCommand(spec, error);
+        if (!client.isUpstream()) {
+            return;
         }
+        UnappliedCommand failed = spec == null
+                ? new UnappliedCommand(CommandLookup.nameIn(request), error)
+                : new UnappliedCommand(spec, error);
+        if (unapplied == null || weight(failed) > weight(unapplied)) {
+            unapplied = failed;
+        }
+    }
+
+    /// Within a transaction a failure that may be passed over must not hide one that may not.
+    private static int weight(UnappliedCommand failed) {
+        if (failed.isMessage()) {
+            return 0;
+        }
+        return failed.metOtherData() ? 1 : 2;
     }
 
     /// Answers a request that was not run. A transaction that it belongs to will not run either.

@@ -313,7 +313,7 @@ public final class Engine {
 
     /// Runs a command of the history that comes from upstream. What it replies goes nowhere.
     ///
-    /// @return what failed: it, or the first of the commands that it executed; null where nothing did
+    /// @return what failed: it, or the gravest of the commands that it executed; null where nothing did
     @Nullable
     public UnappliedCommand runFromUpstream(Client upstream, Request request, RespWriter discarded) {
         appliesUpstream = true;

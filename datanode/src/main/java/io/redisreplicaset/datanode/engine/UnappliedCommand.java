@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
+import java.util.List;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.text.Ascii;
@@ -13,6 +14,18 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
     /// What follows in an error about an unknown command: keys and values, which are for nobody's log or Event.
     private static final String ARGUMENTS = ", with args beginning with:";
 
+    /// How the errors begin that say: a key holds something else than it did where the command ran.
+    private static final List<String> OTHER_DATA = List.of(
+            "WRONGTYPE",
+            "NOGROUP",
+            "BUSYGROUP",
+            "BUSYKEY",
+            "ERR no such key",
+            "ERR index out of range",
+            "ERR value is not an integer",
+            "ERR hash value is not",
+            "ERR The XGROUP subcommand requires the key to exist");
+
     public UnappliedCommand {
         name = Ascii.lowerCase(name);
     }
@@ -24,6 +37,11 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
 
     UnappliedCommand(CommandSpec spec, String error) {
         this(spec.name(), error, spec.has(CommandFlag.PUBSUB) && spec.has(CommandFlag.MAY_REPLICATE));
+    }
+
+    /// Whether it failed for what a key holds, and not for something that this node lacks: memory, a database, an option.
+    public boolean metOtherData() {
+        return OTHER_DATA.stream().anyMatch(error::startsWith);
     }
 
     /// Goes on after "this node".

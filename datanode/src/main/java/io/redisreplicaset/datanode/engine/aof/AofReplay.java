@@ -42,6 +42,8 @@ final class AofReplay {
     /// Where the data stand behind the parts that were loaded.
     private Optional<Seal> seal = Optional.empty();
 
+    private boolean hasPassedOver;
+
     /// Commands hear LOADING from here on, until the caller ends that.
     AofReplay(AppendOnlyFile file, List<AofPart> parts) {
         this.file = file;
@@ -64,9 +66,9 @@ final class AofReplay {
         core.keyspace().endCommand();
     }
 
-    /// Where the loaded data stand in their history; empty where the file does not say.
+    /// Where the loaded data stand in their history; empty where the file does not say, or a command of it has failed.
     Optional<Seal> seal() {
-        return seal;
+        return hasPassedOver ? Optional.empty() : seal;
     }
 
     /// Loads for as long as one turn may take.
@@ -99,6 +101,7 @@ final class AofReplay {
             closePart();
             index++;
             bytesBefore += part.bytes();
+            hasPassedOver |= replay.hasPassedOver();
             ended(part, read, read.lastSeal().or(replay::sealOfSnapshot).or(() -> seal));
         }
         return false;

@@ -180,13 +180,16 @@ final class PartReplay {
             throw new Failure("Unknown" + what, false);
         }
         String complaint = "Failed" + what + ": " + failed.error();
-        boolean lacksMemory = failed.error().startsWith("OOM");
-        if (lacksMemory || stopsAtFailure) {
-            throw new Failure(complaint, lacksMemory);
+        if (stopsAtFailure || !failed.metOtherData()) {
+            throw new Failure(complaint, failed.error().startsWith("OOM"));
         }
         if (failures++ < FAILURES_LOGGED) {
             core.log().warning(complaint + ". Going on without it");
         }
+    }
+
+    boolean hasPassedOver() {
+        return failures > 0;
     }
 
     long wantsTurnWithinNanos(long nowNanos) {

@@ -222,6 +222,44 @@ final class AofAtStartTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT 99",
+                "SET a 1 NEWER",
+                "RESTORE a 0 damaged",
+                "FUNCTION LOAD nothing",
+                "MULTI, RENAME none other, SELECT 99, EXEC"
+            })
+    void a_command_that_fails_whatever_the_data_are_stops_the_start(String commands) throws IOException {
+        AofNode first = AofNode.alone(folder);
+        append(first, commands.split(", "));
+
+        assertThat(AofNode.alone(folder).hasExited).isTrue();
+    }
+
+    private static void append(AofNode to, String... commands) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String command : commands) {
+            List<String> words = List.of(command.split(" "));
+            text.append("*" + words.size() + "\r\n");
+            words.forEach(word -> text.append("$" + word.length() + "\r\n" + word + "\r\n"));
+        }
+        Files.writeString(to.part("1.incr.aof"), text, StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void a_command_that_was_passed_over_leaves_no_place_in_the_history() {
+        AofNode first = AofNode.member(folder); // it seals, and its engine does not know that it is a member
+        first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
+        first.ask("RENAME quiet a");
+
+        AofNode again = AofNode.alone(folder);
+
+        assertThat(again.log()).contains("Going on without it");
+        assertThat(again.loaded.place()).isEmpty();
+    }
+
     /// A node goes on in its history from the file, and its replicas then keep what they have.
     @Test
     void the_file_has_what_a_script_gave_to_the_replicas() {
