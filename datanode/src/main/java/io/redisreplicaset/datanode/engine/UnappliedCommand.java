@@ -1,9 +1,9 @@
 package io.redisreplicaset.datanode.engine;
 
-import java.util.List;
 import io.redisreplicaset.datanode.command.CommandFlag;
 import io.redisreplicaset.datanode.command.CommandSpec;
 import io.redisreplicaset.datanode.text.Ascii;
+import java.util.List;
 
 /// A command of the history that failed here, although the node that it comes from could run it.
 ///
@@ -39,7 +39,8 @@ public record UnappliedCommand(String name, String error, boolean isMessage) {
         this(spec.name(), error, spec.has(CommandFlag.PUBSUB) && spec.has(CommandFlag.MAY_REPLICATE));
     }
 
-    /// Whether it failed for what a key holds, and not for something that this node lacks: memory, a database, an option.
+    /// Whether it failed for what a key holds, and not for something that this node lacks: memory, a database, an
+    /// option.
     public boolean metOtherData() {
         return OTHER_DATA.stream().anyMatch(error::startsWith);
     }

@@ -131,7 +131,8 @@ final class Processor {
         int a = code[at + 1];
         int b = code[at + 2];
         switch (op) {
-            case Op.CALL, Op.CALL_OPEN -> machine.begin(frame.registers[a], values(frame, a + 1, b, op == Op.CALL_OPEN));
+            case Op.CALL, Op.CALL_OPEN ->
+                machine.begin(frame.registers[a], values(frame, a + 1, b, op == Op.CALL_OPEN));
             case Op.CALL_LAST, Op.CALL_LAST_OPEN -> {
                 LuaValue[] arguments = values(frame, a + 1, b, op == Op.CALL_LAST_OPEN);
                 if (frame.registers[a] instanceof Closure closure) {
