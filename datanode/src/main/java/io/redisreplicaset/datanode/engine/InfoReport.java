@@ -12,6 +12,7 @@ import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Percentiles;
 import io.redisreplicaset.datanode.keyspace.Database;
 import io.redisreplicaset.datanode.keyspace.StoredKey;
+import io.redisreplicaset.datanode.text.Ascii;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,8 +81,7 @@ public final class InfoReport {
 
         /// Line ends in the value become blanks: it may be a client's, and Sentinels act on what they read here.
         public Lines add(String name, String value) {
-            String oneLine = value.replace('\r', ' ').replace('\n', ' ');
-            text.append(name).append(':').append(oneLine).append("\r\n");
+            text.append(name).append(':').append(Ascii.oneLine(value)).append("\r\n");
             return this;
         }
 

@@ -135,7 +135,7 @@ public final class RespWriter {
 
     /// `-text`, the text beginning with its code, for example `ERR no such key`. Line ends in it become blanks.
     public void error(String text) {
-        line('-', text.replace('\r', ' ').replace('\n', ' '));
+        line('-', Ascii.oneLine(text));
     }
 
     /// Puts an error in the place of what was written behind `mark`. Whatever is there before it, it has its place.

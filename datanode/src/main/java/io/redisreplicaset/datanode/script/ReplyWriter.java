@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.script.lua.LuaString;
 import io.redisreplicaset.datanode.script.lua.LuaTable;
 import io.redisreplicaset.datanode.script.lua.LuaValue;
 import io.redisreplicaset.datanode.script.lua.Meter;
+import io.redisreplicaset.datanode.text.Ascii;
 import io.redisreplicaset.datanode.text.FloatText;
 import java.nio.charset.StandardCharsets;
 
@@ -95,7 +96,7 @@ final class ReplyWriter {
 
     /// Text with a line end could be taken for a further reply.
     private static String oneLine(LuaString text) {
-        return text.latin().replace('\r', ' ').replace('\n', ' ');
+        return Ascii.oneLine(text.latin());
     }
 
     private void line(char type, LuaString text) {

@@ -21,4 +21,9 @@ public final class Ascii {
         }
         return new String(letters);
     }
+
+    /// The text with blanks for its line ends: what follows one would be taken for a further reply, or field.
+    public static String oneLine(String text) {
+        return text.replace('\r', ' ').replace('\n', ' ');
+    }
 }
