@@ -116,13 +116,16 @@ final class Spans {
         for (int gap = 0; gap < GAPS_LOOKED_AT && rounds < 2; gap++) {
             int first = free.nextSetBit(Math.max(nextGap, lowestFree));
             int end = first < 0 ? opened : free.nextClearBit(first);
-            if (end < opened && end - first >= length) {
+            if (end >= opened) {
+                // The free row at the top is no gap.
+                nextGap = 0;
+                rounds++;
+            } else if (end - first >= length) {
                 nextGap = first;
                 return first;
+            } else {
+                nextGap = end;
             }
-            // The free row at the top is no gap.
-            nextGap = end < opened ? end : 0;
-            rounds += end < opened ? 0 : 1;
         }
         return -1;
     }
