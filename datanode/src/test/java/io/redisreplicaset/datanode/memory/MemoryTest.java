@@ -3,10 +3,8 @@ package io.redisreplicaset.datanode.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -182,56 +180,6 @@ final class MemoryTest {
         assertThat(Memory.limitOfSystem()).isBetween(64L << 20, 1L << 50);
         if (Memory.costsOnlyWhatIsWritten()) {
             assertThat(Memory.limitOfSystem()).isLessThanOrEqualTo(LinuxMemory.machineBytes());
-        }
-    }
-
-    /// Addresses of this system, and how far it grants what is asked for.
-    private static final class StrictSystem implements Reservation {
-        private final Reservation addresses;
-        private long grantedBytes = Long.MAX_VALUE;
-
-        /// Spans whose pages were asked for ahead, and not given back since.
-        private final BitSet madeAhead = new BitSet();
-
-        StrictSystem(long bytes) {
-            addresses = Reservation.isMapped() ? new MappedReservation(bytes, false) : Reservation.of(bytes);
-        }
-
-        private static void requireWholePages(long offset, long length) {
-            assertThat(offset % SPAN).isZero();
-            assertThat(length % SPAN).isZero();
-        }
-
-        @Override
-        public MemorySegment segment() {
-            return addresses.segment();
-        }
-
-        @Override
-        public void open(long offset, long length) {
-            requireWholePages(offset, length);
-            if (length > grantedBytes) {
-                throw new MemoryRefusedException("no overcommit");
-            }
-            grantedBytes -= length;
-            addresses.open(offset, length);
-        }
-
-        @Override
-        public void giveBack(long offset, long length) {
-            requireWholePages(offset, length);
-            madeAhead.clear((int) (offset / SPAN), (int) ((offset + length) / SPAN));
-            addresses.giveBack(offset, length);
-        }
-
-        @Override
-        public void makeAhead(long offset, long length) {
-            madeAhead.set((int) (offset / SPAN), (int) ((offset + length) / SPAN));
-        }
-
-        @Override
-        public void close() {
-            addresses.close();
         }
     }
 

@@ -1,0 +1,58 @@
+package io.redisreplicaset.datanode.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.foreign.MemorySegment;
+import java.util.BitSet;
+
+/// Addresses of this system, and how far it grants what is asked for.
+final class StrictSystem implements Reservation {
+    private static final int SPAN = 64 * 1024;
+
+    private final Reservation addresses;
+    long grantedBytes = Long.MAX_VALUE;
+
+    /// Spans whose pages were asked for ahead, and not given back since.
+    final BitSet madeAhead = new BitSet();
+
+    StrictSystem(long bytes) {
+        addresses = Reservation.isMapped() ? new MappedReservation(bytes, false) : Reservation.of(bytes);
+    }
+
+    private static void requireWholePages(long offset, long length) {
+        assertThat(offset % SPAN).isZero();
+        assertThat(length % SPAN).isZero();
+    }
+
+    @Override
+    public MemorySegment segment() {
+        return addresses.segment();
+    }
+
+    @Override
+    public void open(long offset, long length) {
+        requireWholePages(offset, length);
+        if (length > grantedBytes) {
+            throw new MemoryRefusedException("no overcommit");
+        }
+        grantedBytes -= length;
+        addresses.open(offset, length);
+    }
+
+    @Override
+    public void giveBack(long offset, long length) {
+        requireWholePages(offset, length);
+        madeAhead.clear((int) (offset / SPAN), (int) ((offset + length) / SPAN));
+        addresses.giveBack(offset, length);
+    }
+
+    @Override
+    public void makeAhead(long offset, long length) {
+        madeAhead.set((int) (offset / SPAN), (int) ((offset + length) / SPAN));
+    }
+
+    @Override
+    public void close() {
+        addresses.close();
+    }
+}
