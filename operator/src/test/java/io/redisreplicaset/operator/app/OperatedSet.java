@@ -58,8 +58,12 @@ record OperatedSet(KubernetesClient client, String namespace) {
                         serialization.asJson(serialization.unmarshal(yaml, Map.class)));
     }
 
+    /// Replaces the whole spec. An update would be refused whenever the operator has just written the status.
     void edit(String spec) {
-        client.resource(withSpec(spec)).update();
+        var replacement = Map.of("op", "replace", "path", "/spec", "value", SpecYaml.spec(spec));
+        set().patch(
+                        PatchContext.of(PatchType.JSON),
+                        client.getKubernetesSerialization().asJson(List.of(replacement)));
     }
 
     private RedisReplicaSet withSpec(String spec) {
