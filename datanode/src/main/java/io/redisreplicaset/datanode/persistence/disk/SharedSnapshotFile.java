@@ -222,7 +222,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         if (!tails.isEmpty() && !hasNews.getAndSet(true)) {
             disk.owner().execute(() -> {
                 hasNews.set(false);
-                tails.forEach(SnapshotTail::fileHasGrown);
+                tails.forEach(SnapshotTail::tellReader);
             });
         }
     }

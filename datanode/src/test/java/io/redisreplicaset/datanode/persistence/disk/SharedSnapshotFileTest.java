@@ -181,6 +181,7 @@ final class SharedSnapshotFileTest {
         file.end();
         assertThat(tail.next()).isNull();
         worker.run();
+        runOwner();
         int blocks = 0;
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         for (ByteBuf block = tail.next(); block != null; block = tail.next()) {
@@ -189,7 +190,6 @@ final class SharedSnapshotFileTest {
             block.release();
         }
         assertThat(blocks).isEqualTo(8);
-        runOwner();
         read.writeBytes(read(tail));
         assertThat(read.toByteArray()).isEqualTo(content);
     }
