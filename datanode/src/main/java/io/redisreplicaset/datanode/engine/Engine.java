@@ -388,7 +388,8 @@ public final class Engine {
     /// Nanoseconds that the event loop may sleep if nothing arrives.
     public long maySleepNanos() {
         long now = core.clock().nanos();
-        long nanos = upkeep.hasWork() || parked.wantTurn() ? 0 : Math.max(0, nextTickNanos - now);
+        long nanos = parked.wantTurn() ? 0 : Math.max(0, nextTickNanos - now);
+        nanos = Math.min(nanos, upkeep.untilNextNanos(now));
         nanos = Math.min(nanos, sweeps.untilNextNanos(now));
         nanos = Math.min(nanos, blocked.nextEndNanos(now));
         for (EnginePart part : parts.all()) {

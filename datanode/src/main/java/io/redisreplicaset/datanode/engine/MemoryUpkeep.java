@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.engine;
 
+import io.redisreplicaset.datanode.command.NodeStats;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 /// Gives memory back that the data doesn't need any more, in slices between the turns of the loop: what emptied
@@ -16,13 +17,29 @@ final class MemoryUpkeep {
     /// To look for holes costs a walk over all keys.
     private static final long PAUSE_NANOS = 5_000_000_000L;
 
+    /// Compaction can wait, and a client that comes meanwhile can't.
+    private static final long COMPACTION_SLICE_NANOS = 100_000;
+
+    /// While requests come, compaction rests between its slices: the fewer holes there are, the longer.
+    ///
+    /// ```
+    ///     holes, of the data:    a tenth or less    half       as much
+    ///     rest:                  4 ms               0.8 ms     0.4 ms
+    /// ```
+    private static final long LONGEST_REST_NANOS = 4_000_000;
+
     private final Keyspace keyspace;
+    private final NodeStats stats;
     private final MemoryUse use;
     private final Clock clock;
     private long nextLookNanos;
+    private long restEndNanos;
+    private long commandsAtLastSlice;
 
     MemoryUpkeep(EngineCore core) {
         this.keyspace = core.keyspace();
+        this.stats = core.stats();
+        this.restEndNanos = core.clock().nanos();
         this.use = core.memoryUse();
         this.clock = core.clock();
         this.nextLookNanos = core.clock().nanos() + PAUSE_NANOS;
@@ -48,19 +65,57 @@ final class MemoryUpkeep {
         return keyspace.hasRemains() || keyspace.isCompacting();
     }
 
+    /// How long until it wants the end of a turn.
+    long untilNextNanos(long nowNanos) {
+        if (!hasWork()) {
+            return Long.MAX_VALUE;
+        }
+        return hasMemoryToFree() ? 0 : restLeftNanos(nowNanos);
+    }
+
+    private boolean hasMemoryToFree() {
+        return keyspace.hasRemains() || keyspace.memory().isUntidy();
+    }
+
+    private long restLeftNanos(long nowNanos) {
+        boolean mayRest = stats.commandsProcessed != commandsAtLastSlice && !use.isFullOfHoles();
+        return mayRest ? Math.max(0, restEndNanos - nowNanos) : 0;
+    }
+
     void endOfTurn() {
         if (!hasWork()) {
             return;
         }
-        long deadline = clock.nanos() + SLICE_NANOS;
+        if (hasMemoryToFree()) {
+            free(clock.nanos() + SLICE_NANOS);
+        }
+        long now = clock.nanos();
+        if (keyspace.isCompacting() && !keyspace.hasRemains() && restLeftNanos(now) == 0) {
+            compact(now + (use.isFullOfHoles() ? SLICE_NANOS : COMPACTION_SLICE_NANOS));
+        }
+    }
+
+    private void free(long deadlineNanos) {
         do {
             if (keyspace.hasRemains()) {
                 keyspace.freeRemains();
-            } else if (keyspace.isCompacting()) {
-                keyspace.compact();
             } else {
                 keyspace.memory().tidy();
             }
-        } while (hasWork() && clock.nanos() - deadline < 0);
+        } while (hasMemoryToFree() && clock.nanos() - deadlineNanos < 0);
+    }
+
+    private void compact(long deadlineNanos) {
+        do {
+            keyspace.compact();
+        } while (keyspace.isCompacting() && clock.nanos() - deadlineNanos < 0);
+        commandsAtLastSlice = stats.commandsProcessed;
+        restEndNanos = clock.nanos()
+                + restNanos(keyspace.memory().usedBytes(), keyspace.memory().takenBytes());
+    }
+
+    static long restNanos(long usedBytes, long takenBytes) {
+        double toleratedPerHole = (double) usedBytes / TOLERATED_PART / Math.max(1, takenBytes - usedBytes);
+        return (long) (LONGEST_REST_NANOS * Math.min(1, toleratedPerHole));
     }
 }

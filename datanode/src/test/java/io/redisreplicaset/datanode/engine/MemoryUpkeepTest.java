@@ -34,4 +34,43 @@ final class MemoryUpkeepTest {
         memory.endSnapshot();
         assertThat(upkeep.hasWork()).isTrue();
     }
+
+    @Test
+    void compaction_rests_the_longer_the_fewer_holes_there_are() {
+        assertThat(MemoryUpkeep.restNanos(1000, 1000)).isEqualTo(4_000_000);
+        assertThat(MemoryUpkeep.restNanos(1000, 1100)).isEqualTo(4_000_000);
+        assertThat(MemoryUpkeep.restNanos(1000, 1500)).isEqualTo(800_000);
+        assertThat(MemoryUpkeep.restNanos(1000, 2000)).isEqualTo(400_000);
+    }
+
+    @Test
+    void compaction_rests_while_requests_come_and_then_goes_on() {
+        EngineUnderTest node = new EngineUnderTest();
+        MemoryUpkeep upkeep = new MemoryUpkeep(node.core);
+        beginCompaction(node, "first");
+        upkeep.endOfTurn();
+        assertThat(node.core.keyspace().isCompacting()).isFalse();
+
+        beginCompaction(node, "second");
+        long rest = upkeep.untilNextNanos(node.core.clock().nanos());
+        upkeep.endOfTurn();
+        assertThat(rest).isBetween(1L, 4_000_000L);
+        assertThat(node.core.keyspace().isCompacting()).isTrue();
+
+        node.pass(4);
+        assertThat(node.core.keyspace().isCompacting()).isFalse();
+    }
+
+    /// Of a few spans, three quarters of whose keys have gone.
+    private static void beginCompaction(EngineUnderTest node, String prefix) {
+        ClientUnderTest client = node.client();
+        for (int i = 0; i < 400; i++) {
+            client.send("SETRANGE " + prefix + i + " 1000 x");
+        }
+        for (int i = 0; i < 400; i++) {
+            client.send((i % 4 == 0 ? "EXISTS " : "DEL ") + prefix + i);
+        }
+        node.core.keyspace().beginCompaction();
+        assertThat(node.core.keyspace().isCompacting()).isTrue();
+    }
 }
