@@ -32,7 +32,7 @@ final class ArchitectureTest {
             row("resp", "text"),
             row("linux"),
             row("memory", "linux"),
-            row("structure", "memory"),
+            row("structure", "memory", "text"),
             row("value", "memory", "structure", "text"),
             row("keyspace", "memory", "structure", "text", "value"),
             row("login", "acl"),

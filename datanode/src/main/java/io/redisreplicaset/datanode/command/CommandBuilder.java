@@ -21,6 +21,7 @@ public final class CommandBuilder {
     private int flags;
     private final List<KeySpec> keys = new ArrayList<>();
     private @Nullable Function<Request, KeyUse> keyUseByOptions;
+    private int elementAt;
     private Channels channels = Channels.NONE;
     private @Nullable Set<Category> categories;
     private @Nullable Declaration declaration;
@@ -100,6 +101,19 @@ public final class CommandBuilder {
     /// The options of a request decide what becomes of its keys; the key spec says the most that may.
     public CommandBuilder keyUseBy(Function<Request, KeyUse> options) {
         keyUseByOptions = options;
+        return this;
+    }
+
+    /// A field or member that is looked for in the value of its only key: the look ahead fetches it, too.
+    ///
+    /// @param at negative counts from the end
+    public CommandBuilder prefetchesElement(int at) {
+        boolean hasOneKeyFirst =
+                keys.size() == 1 && keys.getFirst() instanceof KeySpec.Range key && key.first() == 1 && key.last() == 1;
+        if (!hasOneKeyFirst || Math.abs(at) >= Math.abs(arity)) {
+            throw new IllegalArgumentException(name + " has no argument " + at + " behind an only key");
+        }
+        elementAt = at;
         return this;
     }
 
@@ -198,6 +212,7 @@ public final class CommandBuilder {
                 arity,
                 flags,
                 keys,
+                elementAt,
                 new CommandSpec.Details(
                         itsGroup,
                         categories == null ? usual : categories,

@@ -24,6 +24,7 @@ public final class CommandSpec {
     private final int arity;
     private final int flags;
     private final List<KeySpec> keys;
+    private final int elementAt;
     private final Details details;
     private final @Nullable CommandHandler handler;
     private final Map<String, CommandSpec> subcommands = new LinkedHashMap<>();
@@ -60,6 +61,7 @@ public final class CommandSpec {
             int arity,
             int flags,
             List<KeySpec> keys,
+            int elementAt,
             Details details,
             @Nullable Declaration declaration,
             @Nullable CommandHandler handler) {
@@ -67,6 +69,7 @@ public final class CommandSpec {
         this.arity = arity;
         this.flags = flags;
         this.keys = List.copyOf(keys);
+        this.elementAt = elementAt;
         this.details = details;
         this.handler = handler;
         this.stats = new CommandStats();
@@ -79,6 +82,7 @@ public final class CommandSpec {
         this.arity = other.arity;
         this.flags = flags;
         this.keys = other.keys;
+        this.elementAt = other.elementAt;
         this.details = other.details;
         this.handler = other.handler;
         this.stats = other.stats;
@@ -117,6 +121,11 @@ public final class CommandSpec {
 
     public boolean has(CommandFlag flag) {
         return (flags & flag.bit()) != 0;
+    }
+
+    /// Where a request of the right length names a field or member of its key, 0 where it names none.
+    public int elementAt(Request request) {
+        return elementAt < 0 ? request.count() + elementAt : elementAt;
     }
 
     int flagBits() {

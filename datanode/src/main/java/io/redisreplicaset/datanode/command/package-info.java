@@ -76,11 +76,13 @@
 /// # To add a command
 ///
 /// 1. Register it in the `register` method of its family, with its facts and what it does. Checks, ACL rules, COMMAND
-///    and HELP follow from that. A new family is a folder of its own, and a line in `AllCommands`.
+///    and HELP follow from that. A new family is a folder of its own, and a line in `AllCommands`. One that looks
+///    for a field or member says where that stands: [CommandBuilder#prefetchesElement].
 ///
 /// The rest is its tests:
 ///
-/// 2. Add what COMMAND INFO of Redis says of it to `facts.tsv` among the resources of the tests.
+/// 2. Add what COMMAND INFO of Redis says of it to `facts.tsv` (or `facts-since-7.0.tsv`) and `access.tsv` among the
+///    resources of the tests.
 /// 3. Add requests to a file in `transcripts`, with the answers of a real redis-server; a new file is named in
 ///    `TranscriptTest`.
 /// 4. If it writes: what replicas hear of goes into `propagation.txt`, in the same way, and a pattern into the tests'

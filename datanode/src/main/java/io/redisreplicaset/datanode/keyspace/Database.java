@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.structure.KeyHash;
 import io.redisreplicaset.datanode.structure.Table;
 import io.redisreplicaset.datanode.value.Compound;
 import io.redisreplicaset.datanode.value.Encoding;
-import io.redisreplicaset.datanode.value.StreamValue;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +27,6 @@ public final class Database {
     private final AccessClock access;
     private final Strings strings;
     private final StoredKey met;
-    private int[] fetchedStreams = new int[0];
-    private int[] fetched = {};
     private final KeySample expiring;
     private final KeySample expiringHashes;
     private Table table;
@@ -123,35 +121,17 @@ public final class Database {
         return mark.isIn(table, view, hashing) ? view : null;
     }
 
-    public int hash(byte[] key, int offset, int length) {
+    int hash(byte[] key, int offset, int length) {
         return hashing.hash(key, offset, length);
     }
 
-    /// Fetches keys into the processor's cache that will be asked for soon, and of values that have many elements the
-    /// piece that leads to them.
+    /// Fetches keys into the processor's cache that will be asked for soon.
     ///
     /// @param hashes what [#hash] says of them
-    public void fetch(int[] hashes, int count) {
-        if (fetched.length < count) {
-            fetched = new int[count];
-            fetchedStreams = new int[count];
-        }
-        int found = table.fetch(hashes, count, fetched);
-        int roots = 0;
-        int streams = 0;
-        for (int i = 0; i < found; i++) {
-            int root = records.root(fetched[i]);
-            if (root != 0) {
-                if (records.isStream(fetched[i])) {
-                    fetchedStreams[streams++] = root;
-                }
-                fetched[roots++] = root;
-            }
-        }
-        memory.touchWhole(fetched, 0, roots);
-        if (streams > 0) {
-            StreamValue.fetchEnds(memory, fetchedStreams, streams);
-        }
+    /// @param found gets the record that may be that of each, or 0
+    void fetch(int[] hashes, int count, int[] found) {
+        Arrays.fill(found, 0, count, table.root());
+        Table.fetch(memory, found, hashes, count);
     }
 
     /// Notes that a key was used, for those who ask which ones are not.

@@ -19,6 +19,7 @@ public final class NewStrings {
     private final StoredKey last;
     private final int[] made = new int[MOST];
     private final int[] hashes = new int[MOST];
+    private final int[] fetched = new int[MOST];
     private final int[] keyEnds = new int[MOST + 1];
     private byte[] keys = new byte[MOST * 32];
     private int count;
@@ -78,7 +79,7 @@ public final class NewStrings {
     /// @return one that was there already, as an array of its own; null for none
     public byte @Nullable [] enter() {
         byte[] again = null;
-        database.fetch(hashes, count);
+        database.fetch(hashes, count, fetched);
         for (; entered < count; entered++) {
             int from = keyEnds[entered];
             int to = keyEnds[entered + 1];

@@ -30,19 +30,6 @@ final class Records implements KeySample.Notes {
         return compound(key, (encoding, root) -> holds(key, encoding, root));
     }
 
-    boolean isStream(int record) {
-        return Encoding.of((int) memory.getLong(memory.at(record)) & KeyRecord.ENCODING) == Encoding.STREAM;
-    }
-
-    /// Where the value of a record begins if it has many elements, 0 for a string.
-    int root(int record) {
-        long at = memory.at(record);
-        long header = memory.getLong(at);
-        return Encoding.of((int) header & KeyRecord.ENCODING).isString()
-                ? 0
-                : memory.getInt(at + KeyRecord.keyOffset(header) + KeyRecord.keyLength(memory, at, header));
-    }
-
     /// @param holder has to see to it that the key's record follows the value: [#holds]
     Compound compound(StoredKey key, Compound.Holder holder) {
         return Compound.of(values, key.encoding(), key.root(), holder);

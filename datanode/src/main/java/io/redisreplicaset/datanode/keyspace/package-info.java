@@ -6,6 +6,7 @@
 /// | [Keyspace] | all databases: emptying, trading and replacing them whole |
 /// | [Database] | one of them: its keys, whatever their type |
 /// | [Strings] | changes to strings |
+/// | [Prefetch] | keys that will be asked for soon, on their way into the processor's cache |
 /// | [NewStrings] | many new keys at once |
 /// | [ArrivingString] | a long string that comes in parts |
 /// | [StoredKey], [StoredString] | a key, and the string that it holds: as they are, or as they were |

@@ -145,13 +145,13 @@ public class Memory implements DataReader, AutoCloseable {
         touched = sum;
     }
 
-    /// [#touch] for pieces that will be read to their end, or as far as a small one reaches.
+    /// [#touch] for pieces that will be read to their end, or as far as a small one reaches. A 0 is passed over.
     public final void touchWhole(int[] references, int from, int to) {
         touch(references, from, to);
         long sum = 0;
         for (int i = from; i < to; i++) {
             long at = at(references[i]);
-            long end = at + Math.min(allocator.sizeOf(references[i]), MOST_TOUCHED_BYTES);
+            long end = at == 0 ? 0 : at + Math.min(allocator.sizeOf(references[i]), MOST_TOUCHED_BYTES);
             for (long line = (at | (CACHE_LINE_BYTES - 1)) + 1; line < end; line += CACHE_LINE_BYTES) {
                 sum += data.get(BYTE, line);
             }

@@ -42,6 +42,14 @@ final class Buckets {
         return EXTENTS.at(data, extentsAt(header), number);
     }
 
+    /// Where a hash leads: one bit more of it counts where the bucket was split already.
+    static long bucketOf(DataReader data, long header, int hash) {
+        int buckets = count(data, header);
+        int whole = Integer.highestOneBit(buckets);
+        int number = hash & (2 * whole - 1);
+        return bucket(data, header, number < buckets ? number : number & (whole - 1));
+    }
+
     static long linkAt(long bucket) {
         return bucket + LINK;
     }

@@ -81,18 +81,12 @@ public final class Packed extends PackedReader {
     ///
     /// @return the offset of the new element
     public int insertBefore(int at, byte[] value, int offset, int length) {
-        PackedElement element = new PackedElement(length);
-        element.encode(value, offset, length);
-        int place = at == 0 ? length() - 1 : at;
-        change(place, 0, element.length, sizeAfter(1));
-        memory.copyIn(element.bytes, 0, start + place, element.length);
-        return place;
+        return insertBefore(at, new PackedElements(length).add(value, offset, length));
     }
 
     /// Puts a value before all elements: into the gap, where that is large enough.
     public void prepend(byte[] value, int offset, int length) {
-        PackedElement element = new PackedElement(length);
-        element.encode(value, offset, length);
+        PackedElements element = new PackedElements(length).add(value, offset, length);
         int size = sizeAfter(1);
         if (element.length <= gap()) {
             int changed = length() + element.length;
@@ -132,26 +126,29 @@ public final class Packed extends PackedReader {
     }
 
     /// Puts many elements before another one in one go, or at the end where that is 0.
-    public void insertBefore(int at, PackedElements all) {
+    ///
+    /// @return the offset of the first one
+    public int insertBefore(int at, PackedElements all) {
         int place = at == 0 ? length() - 1 : at;
         change(place, 0, all.length, sizeAfter(all.size));
         memory.copyIn(all.bytes, 0, start + place, all.length);
+        return place;
     }
 
     /// Puts a value in the place of an element, whose offset stays.
     public void replace(int at, byte[] value, int offset, int length) {
-        PackedElement element = new PackedElement(length);
-        element.encode(value, offset, length);
-        change(at, after(at) - at, element.length, sizeAfter(0));
-        memory.copyIn(element.bytes, 0, start + at, element.length);
+        replace(at, new PackedElements(length).add(value, offset, length));
     }
 
     /// Puts a number in the place of an element, whose offset stays.
     public void replace(int at, long number) {
-        PackedElement element = new PackedElement(0);
-        element.encode(number);
-        change(at, after(at) - at, element.length, sizeAfter(0));
-        memory.copyIn(element.bytes, 0, start + at, element.length);
+        replace(at, new PackedElements(0).add(number));
+    }
+
+    /// Puts any number of elements in the place of one.
+    public void replace(int at, PackedElements all) {
+        change(at, after(at) - at, all.length, sizeAfter(all.size - 1));
+        memory.copyIn(all.bytes, 0, start + at, all.length);
     }
 
     /// Removes elements in a row, or all from there on if there are fewer.

@@ -1,6 +1,7 @@
 package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.LittleEndian;
+import io.redisreplicaset.datanode.text.DecimalText;
 
 /// The bytes of one element in Redis's listpack: what it is, its length, its bytes, and the length of all that once
 /// more for whoever reads backwards. A number in its usual notation becomes a number of 1 to 9 bytes.
@@ -22,100 +23,67 @@ final class PackedElement {
     /// Most bytes of a number with all around it, or around a string.
     static final int MOST_AROUND = 10;
 
-    private static final int MOST_DIGITS = 20;
+    private PackedElement() {}
 
-    /// The element as it is stored.
-    byte[] bytes;
-
-    int length;
-
-    /// @param valueLength of the first value, which has room at once
-    PackedElement(int valueLength) {
-        bytes = new byte[valueLength + MOST_AROUND];
+    /// Writes an element where there is room for its value and [#MOST_AROUND].
+    ///
+    /// @return where it ends
+    static int encode(byte[] value, int offset, int length, byte[] to, int at) {
+        if (DecimalText.isLong(value, offset, length)) {
+            return encode(DecimalText.parse(value, offset, length), to, at);
+        }
+        int head = encodeHead(length, to, at);
+        System.arraycopy(value, offset, to, at + head, length);
+        return finish(to, at, head + length);
     }
 
-    void encode(byte[] value, int offset, int valueLength) {
-        if (bytes.length < valueLength + MOST_AROUND) {
-            bytes = new byte[valueLength + MOST_AROUND];
-        }
-        if (!encodeNumber(value, offset, valueLength)) {
-            encodeString(value, offset, valueLength);
-        }
-        length += backLength(bytes, length, length);
+    static int encode(long number, byte[] to, int at) {
+        return finish(to, at, encodeNumber(number, to, at));
     }
 
-    void encode(long number) {
-        encodeNumber(number);
-        length += backLength(bytes, length, length);
+    private static int finish(byte[] to, int at, int length) {
+        return at + length + backLength(to, at + length, length);
     }
 
-    private void encodeString(byte[] value, int offset, int valueLength) {
-        int start;
-        if (valueLength < 64) {
-            bytes[0] = (byte) (SMALL_STRING | valueLength);
-            start = 1;
-        } else if (valueLength < 4096) {
-            bytes[0] = (byte) (MIDDLE_STRING | (valueLength >> 8));
-            bytes[1] = (byte) valueLength;
-            start = 2;
-        } else {
-            bytes[0] = (byte) LARGE_STRING;
-            LittleEndian.putInt(bytes, 1, valueLength);
-            start = 5;
+    /// @return how many bytes stand before those of a string
+    private static int encodeHead(int length, byte[] to, int at) {
+        if (length < 64) {
+            to[at] = (byte) (SMALL_STRING | length);
+            return 1;
         }
-        System.arraycopy(value, offset, bytes, start, valueLength);
-        length = start + valueLength;
+        if (length < 4096) {
+            to[at] = (byte) (MIDDLE_STRING | (length >> 8));
+            to[at + 1] = (byte) length;
+            return 2;
+        }
+        to[at] = (byte) LARGE_STRING;
+        LittleEndian.putInt(to, at + 1, length);
+        return 5;
     }
 
-    /// Encodes a value that is a number and nothing else would be printed as it.
-    private boolean encodeNumber(byte[] value, int offset, int valueLength) {
-        if (valueLength == 0 || valueLength > MOST_DIGITS) {
-            return false;
-        }
-        boolean isNegative = value[offset] == '-';
-        int first = offset + (isNegative ? 1 : 0);
-        int end = offset + valueLength;
-        if (first == end || (value[first] == '0' && valueLength > 1)) {
-            return false;
-        }
-        long number = 0; // negative all the way: there is one more of those
-        for (int i = first; i < end; i++) {
-            int digit = value[i] - '0';
-            if (digit < 0 || digit > 9 || number < (Long.MIN_VALUE + digit) / 10) {
-                return false;
-            }
-            number = number * 10 - digit;
-        }
-        if (!isNegative && number == Long.MIN_VALUE) {
-            return false;
-        }
-        encodeNumber(isNegative ? number : -number);
-        return true;
-    }
-
-    private void encodeNumber(long number) {
+    /// @return how many bytes it takes
+    private static int encodeNumber(long number, byte[] to, int at) {
         if (number >= 0 && number <= 127) {
-            bytes[0] = (byte) number;
-            length = 1;
-        } else if (number >= -4096 && number <= 4095) {
-            bytes[0] = (byte) (SMALL_NUMBER | ((number >> 8) & 0x1F));
-            bytes[1] = (byte) number;
-            length = 2;
-        } else if (number == (short) number) {
-            encodeNumber(INT16, number, 2);
-        } else if (number >= -(1 << 23) && number < 1 << 23) {
-            encodeNumber(INT24, number, 3);
-        } else if (number == (int) number) {
-            encodeNumber(INT32, number, 4);
-        } else {
-            encodeNumber(INT64, number, 8);
+            to[at] = (byte) number;
+            return 1;
         }
-    }
-
-    private void encodeNumber(int kind, long number, int size) {
-        bytes[0] = (byte) kind;
-        LittleEndian.putLong(bytes, 1, number);
-        length = 1 + size;
+        if (number >= -4096 && number <= 4095) {
+            to[at] = (byte) (SMALL_NUMBER | ((number >> 8) & 0x1F));
+            to[at + 1] = (byte) number;
+            return 2;
+        }
+        LittleEndian.putLong(to, at + 1, number);
+        if (number == (short) number) {
+            to[at] = (byte) INT16;
+            return 3;
+        }
+        if (number >= -(1 << 23) && number < 1 << 23) {
+            to[at] = (byte) INT24;
+            return 4;
+        }
+        boolean isInt = number == (int) number;
+        to[at] = (byte) (isInt ? INT32 : INT64);
+        return isInt ? 5 : 9;
     }
 
     /// Writes the length of an element, to be read from its last byte to its first: 7 bits each, the highest ones

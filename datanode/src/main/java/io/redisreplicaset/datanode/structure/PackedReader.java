@@ -1,8 +1,7 @@
 package io.redisreplicaset.datanode.structure;
 
 import io.redisreplicaset.datanode.memory.DataReader;
-import io.redisreplicaset.datanode.memory.LittleEndian;
-import java.nio.charset.StandardCharsets;
+import io.redisreplicaset.datanode.text.DecimalText;
 import java.util.Arrays;
 
 /// Reads a [Packed] row, now or in a snapshot.
@@ -150,10 +149,13 @@ public class PackedReader {
             int number = (kind & 0x1F) << 8 | unsigned(at + 1);
             return number >= 0x1000 ? number - 0x2000 : number;
         }
-        int bits = Byte.SIZE * contentLength(at);
-        byte[] bytes = new byte[Long.BYTES];
-        data.copyOut(start + at + 1, bytes, 0, bits / Byte.SIZE);
-        return LittleEndian.getLong(bytes, 0) << (Long.SIZE - bits) >> (Long.SIZE - bits);
+        long digits = start + at + 1;
+        return switch (contentLength(at)) {
+            case Short.BYTES -> data.getShort(digits);
+            case Integer.BYTES -> data.getInt(digits);
+            case Long.BYTES -> data.getLong(digits);
+            default -> data.getInt(start + at) >> Byte.SIZE; // three bytes behind the first
+        };
     }
 
     /// Bytes before those of a string, or of a number that has its own.
@@ -197,23 +199,16 @@ public class PackedReader {
     /// An element as a client sees it.
     public byte[] bytes(int at) {
         if (isNumber(at)) {
-            return Long.toString(number(at)).getBytes(StandardCharsets.US_ASCII);
+            return DecimalText.bytes(number(at));
         }
         byte[] bytes = new byte[contentLength(at)];
         data.copyOut(stringAt(at), bytes, 0, bytes.length);
         return bytes;
     }
 
-    /// An element as it is stored.
-    byte[] encoded(int at) {
-        byte[] bytes = new byte[after(at) - at];
-        data.copyOut(start + at, bytes, 0, bytes.length);
-        return bytes;
-    }
-
-    /// Whether an element is stored as these bytes.
-    private boolean isStoredAs(int at, PackedElement element) {
-        return after(at) - at == element.length && data.hasBytes(start + at, element.bytes, 0, element.length);
+    /// Whether an element is a string of these bytes.
+    private boolean isString(int at, byte[] value, int offset, int length) {
+        return contentLength(at) == length && !isNumber(at) && data.hasBytes(stringAt(at), value, offset, length);
     }
 
     /// Whether these elements stand from an offset on.
@@ -226,10 +221,10 @@ public class PackedReader {
     ///
     /// @return its offset, 0 where there is none
     public int find(byte[] value, int offset, int length, int from, int passedOver) {
-        PackedElement wanted = new PackedElement(length);
-        wanted.encode(value, offset, length);
+        boolean wantsNumber = DecimalText.isLong(value, offset, length);
+        long wanted = wantsNumber ? DecimalText.parse(value, offset, length) : 0;
         for (int at = from; at != 0; at = next(at)) {
-            if (isStoredAs(at, wanted)) {
+            if (wantsNumber ? isNumber(at) && number(at) == wanted : isString(at, value, offset, length)) {
                 return at;
             }
             for (int i = 0; i < passedOver && at != 0; i++) {

@@ -78,10 +78,7 @@ public final class Table {
     }
 
     private long bucketOf(int hash) {
-        int buckets = buckets();
-        int whole = Integer.highestOneBit(buckets);
-        int number = hash & (2 * whole - 1);
-        return bucket(number < buckets ? number : number & (whole - 1));
+        return Buckets.bucketOf(memory, header, hash);
     }
 
     private static byte tag(int hash) {
@@ -117,28 +114,18 @@ public final class Table {
 
     /// Fetches what [#find] needs for some keys into the processor's cache: all buckets at once, then all records.
     ///
-    /// @param records gets the records that may be theirs
-    /// @return how many those are
-    public int fetch(int[] hashes, int count, int[] records) {
-        if (moving.length < count) {
-            moving = new int[count];
-            tags = new byte[count];
-        }
+    /// @param pieces the table of each key; afterwards the record that may be its own, or 0
+    public static void fetch(Memory memory, int[] pieces, int[] hashes, int count) {
         for (int i = 0; i < count; i++) {
-            moving[i] = memory.reference(bucketOf(hashes[i]));
+            pieces[i] = memory.reference(Buckets.bucketOf(memory, memory.at(pieces[i]), hashes[i]));
         }
-        memory.touch(moving, 0, count);
-        int found = 0;
+        memory.touch(pieces, 0, count);
         for (int i = 0; i < count; i++) {
-            long bucket = memory.at(moving[i]);
+            long bucket = memory.at(pieces[i]);
             int place = Chain.placeOf(memory, bucket, tag(hashes[i]));
-            if (place < Buckets.SLOTS) {
-                records[found] = memory.getInt(Buckets.slotAt(bucket, place));
-                found += records[found] == 0 ? 0 : 1;
-            }
+            pieces[i] = place < Buckets.SLOTS ? memory.getInt(Buckets.slotAt(bucket, place)) : 0;
         }
-        memory.touchWhole(records, 0, found);
-        return found;
+        memory.touchWhole(pieces, 0, count);
     }
 
     /// The record of a slot.

@@ -41,6 +41,23 @@ public final class Tree {
         return data.getLong(data.at(root) + TreePath.WEIGHT);
     }
 
+    /// The last record of a tree that has entries without weights, for whoever wants nothing else of it.
+    public static int lastRecord(DataReader data, int root) {
+        long header = data.at(root);
+        int piece = data.getInt(header);
+        for (int level = data.getInt(header + TreePath.HEIGHT); level >= 0; level--) {
+            piece = lastOf(data, piece, level);
+        }
+        return piece;
+    }
+
+    /// The last child of a node, or the last record of a leaf.
+    private static int lastOf(DataReader data, int reference, int level) {
+        long node = data.at(reference);
+        int last = NodeLayout.entries(data, node) - 1;
+        return level == 0 ? NodeLayout.LEAF.record(data, node, last) : NodeLayout.INNER.child(data, node, last);
+    }
+
     /// Fetches the last records of some trees into the processor's cache, a level of all of them at a time.
     ///
     /// @param pieces the trees, which have entries without weights; afterwards their last records
@@ -57,11 +74,7 @@ public final class Tree {
             data.touch(pieces, 0, count);
             for (int i = 0; i < count; i++) {
                 if (heights[i] >= level) {
-                    long node = data.at(pieces[i]);
-                    int last = NodeLayout.entries(data, node) - 1;
-                    pieces[i] = level == 0
-                            ? NodeLayout.LEAF.record(data, node, last)
-                            : NodeLayout.INNER.child(data, node, last);
+                    pieces[i] = lastOf(data, pieces[i], level);
                 }
             }
         }

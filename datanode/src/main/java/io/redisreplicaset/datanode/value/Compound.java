@@ -51,6 +51,17 @@ public abstract sealed class Compound permits HashValue, ListValue, SetValue, So
         };
     }
 
+    /// The table in which a value finds its fields or members, 0 where it has none.
+    public static int tableOf(Memory memory, Encoding encoding, int root) {
+        return switch (encoding) {
+            case SET, HASH -> root;
+            case EXPIRING_HASH -> ExpiringFields.of(memory, root);
+            case SORTED_SET -> SortedSetValue.tableOf(memory, root);
+            case INT, EMBSTR, RAW, SHORT_LIST, LIST, STREAM -> 0;
+            case NUMBER_SET, SHORT_SET, SHORT_HASH, SHORT_EXPIRING_HASH, SHORT_SORTED_SET -> 0;
+        };
+    }
+
     public final Encoding encoding() {
         return encoding;
     }

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.value;
 import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.Packed;
+import io.redisreplicaset.datanode.structure.PackedElements;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -184,11 +185,11 @@ public final class HashValue extends Compound {
                     && parts.limits()
                             .packsHash(row.size() / 2 + (at == 0 ? 1 : 0), (long) row.length() + length + valueLength);
             if (isSmall || !hasRoomToUnpack(row)) {
+                PackedElements added = parts.elements(2, (long) length + valueLength);
                 if (at == 0) {
-                    row.insertBefore(0, field, offset, length);
-                    row.insertBefore(0, value, valueOffset, valueLength);
+                    row.append(added.add(field, offset, length).add(value, valueOffset, valueLength));
                 } else {
-                    row.replace(row.next(at), value, valueOffset, valueLength);
+                    row.replace(row.next(at), added.add(value, valueOffset, valueLength));
                 }
                 lies(Encoding.SHORT_HASH, row.reference());
                 return at == 0;

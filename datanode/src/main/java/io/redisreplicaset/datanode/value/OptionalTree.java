@@ -22,35 +22,44 @@ final class OptionalTree {
     /// Where the tree's reference is noted; 0 while there is none.
     private final long slot;
 
+    /// Made when it is needed: the usual questions need none.
     private @Nullable Tree tree;
 
     OptionalTree(Memory memory, long slot) {
         this.memory = memory;
         this.slot = slot;
-        int root = memory.getInt(slot);
-        this.tree = root == 0 ? null : new Tree(memory, root);
+    }
+
+    private int root() {
+        return memory.getInt(slot);
+    }
+
+    private @Nullable Tree tree() {
+        if (tree == null && root() != 0) {
+            tree = new Tree(memory, root());
+        }
+        return tree;
     }
 
     private void note(int root) {
         memory.willWrite(slot, Integer.BYTES);
         memory.putInt(slot, root);
-        tree = root == 0 ? null : new Tree(memory, root);
+        tree = null;
     }
 
     long size() {
-        Tree present = tree;
-        return present == null ? 0 : present.size();
+        return root() == 0 ? 0 : Tree.size(memory, root());
     }
 
     /// What it takes at least.
     long bytes() {
-        return tree == null ? 0 : LEAST_BYTES;
+        return root() == 0 ? 0 : LEAST_BYTES;
     }
 
     /// A cursor at the place of an order; null where there is no entry at all.
     @Nullable
     TreeCursor cursor(Order order) {
-        Tree present = tree;
+        Tree present = tree();
         return present == null ? null : present.find(order);
     }
 
@@ -71,12 +80,12 @@ final class OptionalTree {
     }
 
     int last() {
-        return size() == 0 ? 0 : at(size() - 1);
+        return size() == 0 ? 0 : Tree.lastRecord(memory, root());
     }
 
     /// The record at a position, which must be there.
     int at(long position) {
-        return Objects.requireNonNull(tree).at(position).record();
+        return Objects.requireNonNull(tree()).at(position).record();
     }
 
     /// Moves the record after the place of an order, of which others know.
@@ -91,15 +100,15 @@ final class OptionalTree {
     }
 
     void add(Order order, long number, int record) {
-        if (tree == null) {
+        if (root() == 0) {
             note(Tree.create(memory, false));
         }
-        Objects.requireNonNull(tree).add(order, number, record, 1);
+        Objects.requireNonNull(tree()).add(order, number, record, 1);
     }
 
     /// Removes the entry after the place of an order. Its record is the caller's.
     void remove(Order order) {
-        Objects.requireNonNull(tree).remove(order);
+        Objects.requireNonNull(tree()).remove(order);
         if (size() == 0) {
             dismantle(1, _ -> {});
         }
@@ -114,7 +123,7 @@ final class OptionalTree {
     /// @param free gets each record, which is the caller's then
     /// @return whether it is gone
     boolean dismantle(int mostEntries, IntConsumer free) {
-        Tree present = tree;
+        Tree present = tree();
         if (present != null && !present.dismantle(mostEntries, free)) {
             return false;
         }
@@ -129,7 +138,7 @@ final class OptionalTree {
     /// @param from the position to begin with: 0, then what the last call returned
     /// @return the position to go on with, 0 when all is done
     long compact(long from, int mostLeaves, IntUnaryOperator move) {
-        Tree present = tree;
+        Tree present = tree();
         if (present == null) {
             return 0;
         }
@@ -140,7 +149,7 @@ final class OptionalTree {
                 note(now);
             }
         }
-        Tree moved = tree;
+        Tree moved = tree();
         return moved == null ? 0 : moved.compact(from, mostLeaves, move);
     }
 }

@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.value;
 
 import io.redisreplicaset.datanode.memory.LittleEndian;
+import io.redisreplicaset.datanode.structure.PackedElements;
 import io.redisreplicaset.datanode.structure.PackedReader;
-import io.redisreplicaset.datanode.text.DecimalText;
 
 /// The score of a member in a packed row: a whole number as its digits, which the row keeps as a number; any other
 /// as a letter and its 64 bits.
@@ -12,19 +12,21 @@ final class PackedScore {
 
     private PackedScore() {}
 
-    static byte[] bytes(double score) {
+    static void add(PackedElements elements, double score) {
         long whole = (long) score;
-        boolean isWhole = whole == score && Math.abs(score) <= MOST_WHOLE;
-        if (isWhole) {
-            return DecimalText.bytes(whole);
+        if (whole == score && Math.abs(score) <= MOST_WHOLE) {
+            elements.add(whole);
+            return;
         }
         byte[] bytes = new byte[1 + Long.BYTES];
         bytes[0] = BITS;
         LittleEndian.putLong(bytes, 1, Double.doubleToRawLongBits(score));
-        return bytes;
+        elements.add(bytes, 0, bytes.length);
     }
 
     static double read(PackedReader row, int at) {
-        return row.isNumber(at) ? row.number(at) : Double.longBitsToDouble(LittleEndian.getLong(row.bytes(at), 1));
+        return row.isNumber(at)
+                ? row.number(at)
+                : Double.longBitsToDouble(row.data().getLong(row.stringAt(at) + 1));
     }
 }

@@ -74,7 +74,7 @@ public final class SetValue extends Compound {
             }
             boolean isSmall = length <= MOST_PACKED_BYTES && row.size() < MOST_PACKED;
             if (isSmall || !hasRoomToUnpack(row)) {
-                row.insertBefore(0, member, offset, length);
+                row.append(parts.elements(1, length).add(member, offset, length));
                 lies(Encoding.SHORT_SET, row.reference());
                 return true;
             }

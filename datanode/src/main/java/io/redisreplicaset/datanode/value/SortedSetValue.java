@@ -1,5 +1,6 @@
 package io.redisreplicaset.datanode.value;
 
+import io.redisreplicaset.datanode.memory.Memory;
 import io.redisreplicaset.datanode.structure.Order;
 import io.redisreplicaset.datanode.structure.Packed;
 import io.redisreplicaset.datanode.structure.PackedElements;
@@ -47,7 +48,11 @@ public final class SortedSetValue extends Compound {
     }
 
     private ElementTable table() {
-        return new ElementTable(parts, memory.getInt(memory.at(root())));
+        return new ElementTable(parts, tableOf(memory, root()));
+    }
+
+    static int tableOf(Memory memory, int root) {
+        return memory.getInt(memory.at(root));
     }
 
     private Tree tree() {
@@ -113,7 +118,7 @@ public final class SortedSetValue extends Compound {
                 if (!isNew) {
                     row.remove(at, 2);
                 }
-                putInRow(row, Arrays.copyOfRange(member, offset, offset + length), score);
+                putInRow(row, member, offset, length, score);
                 lies(Encoding.SHORT_SORTED_SET, row.reference());
                 return isNew;
             }
@@ -137,17 +142,23 @@ public final class SortedSetValue extends Compound {
         return put(member, 0, member.length, score);
     }
 
-    private static void putInRow(Packed row, byte[] member, double score) {
+    private void putInRow(Packed row, byte[] member, int offset, int length, double score) {
         int at = row.first();
         while (at != 0) {
-            double there = PackedScore.read(row, row.next(at));
-            if (there > score || (there == score && Arrays.compareUnsigned(row.bytes(at), member) > 0)) {
+            int scoreAt = row.next(at);
+            double there = PackedScore.read(row, scoreAt);
+            if (there > score || (there == score && isAfter(row.bytes(at), member, offset, length))) {
                 break;
             }
-            at = row.next(row.next(at));
+            at = row.next(scoreAt);
         }
-        byte[] scoreBytes = PackedScore.bytes(score);
-        row.insertBefore(at, new PackedElements().add(member, 0, member.length).add(scoreBytes, 0, scoreBytes.length));
+        PackedElements added = parts.elements(2, (long) length + Long.BYTES).add(member, offset, length);
+        PackedScore.add(added, score);
+        row.insertBefore(at, added);
+    }
+
+    private static boolean isAfter(byte[] other, byte[] member, int offset, int length) {
+        return Arrays.compareUnsigned(other, 0, other.length, member, offset, offset + length) > 0;
     }
 
     private void unpack() {

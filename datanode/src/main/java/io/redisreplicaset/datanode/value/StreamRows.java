@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// The entries of a stream, for the owner of the data: a tree of rows ([StreamRow]), each found by the id that it
 /// begins with.
 final class StreamRows {
+    /// Elements of a row's beginning and of an entry that are neither fields nor values.
+    private static final int MOST_NUMBERS = 8;
+
     private final ValueParts parts;
     private final Memory memory;
     private final OptionalTree tree;
@@ -60,48 +63,48 @@ final class StreamRows {
     ///
     /// @param places offset and length of each field and of its value
     void add(StreamId id, byte[] buffer, int[] places) {
-        PackedElements fields = new PackedElements();
         long bytes = 0;
-        for (int i = 0; i < places.length; i += 2) {
-            if (i % 4 == 0) {
-                fields.add(buffer, places[i], places[i + 1]);
-            }
-            bytes += places[i + 1];
+        for (int i = 1; i < places.length; i += 2) {
+            bytes += places[i];
         }
         int last = tree.last();
-        StreamRow row = last == 0 ? null : new StreamRow(memory, last);
-        long living = row == null ? 0 : row.living();
-        if (row == null
-                || !parts.limits()
-                        .packsInStream(living + row.deleted(), packed(last).length() + bytes)) {
-            if (row != null) {
-                Packed full = packed(last);
-                full.fit();
-                note(last, full);
+        if (last != 0) {
+            Packed packed = packed(last);
+            StreamRow row = new StreamRow(StreamId.read(memory, memory.at(last)), packed);
+            long living = row.living();
+            if (parts.limits().packsInStream(living + row.deleted(), packed.length() + bytes)) {
+                boolean hasFirstFields = row.fields() == places.length / 4
+                        && packed.has(row.fieldsAt(), addFields(elements(places, bytes), buffer, places));
+                packed.appendWithSpare(
+                        addEntry(elements(places, bytes), id, row.base(), buffer, places, hasFirstFields));
+                packed.replace(packed.first(), parts.elements(1, 0).add(living + 1));
+                note(last, packed);
+                return;
             }
-            Packed begun = begin(places.length / 4, fields);
-            begun.append(entry(id, id, buffer, places, true));
-            addRow(id, begun.reference());
-            return;
+            packed.fit();
+            note(last, packed);
         }
-        Packed packed = packed(last);
-        boolean hasFirstFields = row.fields() == places.length / 4 && packed.has(row.fieldsAt(), fields);
-        packed.appendWithSpare(entry(id, row.base(), buffer, places, hasFirstFields));
-        packed.replace(packed.first(), living + 1);
-        note(last, packed);
+        PackedElements head = elements(places, bytes).add(1).add(0).add(places.length / 4);
+        Packed begun = Packed.create(memory);
+        begun.append(addEntry(addFields(head, buffer, places).add(0), id, id, buffer, places, true));
+        addRow(id, begun.reference());
     }
 
-    private Packed begin(int count, PackedElements fields) {
-        Packed packed = Packed.create(memory);
-        packed.append(
-                new PackedElements().add(1).add(0).add(count).addAll(fields).add(0));
-        return packed;
+    /// Room for an entry, and for the beginning of a row before it.
+    private PackedElements elements(int[] places, long bytes) {
+        return parts.elements(places.length / 2 + MOST_NUMBERS, bytes);
     }
 
-    private static PackedElements entry(
-            StreamId id, StreamId base, byte[] buffer, int[] places, boolean hasFirstFields) {
-        PackedElements entry = new PackedElements()
-                .add(hasFirstFields ? StreamRow.HAS_FIRST_FIELDS : 0)
+    private static PackedElements addFields(PackedElements to, byte[] buffer, int[] places) {
+        for (int i = 0; i < places.length; i += 4) {
+            to.add(buffer, places[i], places[i + 1]);
+        }
+        return to;
+    }
+
+    private static PackedElements addEntry(
+            PackedElements entry, StreamId id, StreamId base, byte[] buffer, int[] places, boolean hasFirstFields) {
+        entry.add(hasFirstFields ? StreamRow.HAS_FIRST_FIELDS : 0)
                 .add(id.millis() - base.millis())
                 .add(id.sequence() - base.sequence());
         int count = places.length / 4;

@@ -28,7 +28,7 @@
 /// thread may hold, while only the owner may hold a [Compound]. To add a type, add its [Encoding] and follow the
 /// compiler to the switches that have no `default`: [Compound], [ElementWalk], `DatasetDigest` in `keyspace`,
 /// `CommandWriter` in `persistence.aof`, and `ValueFormats` in `persistence.rdb`, whose `FilledValue` makes one of a
-/// dump.
+/// dump. A key's record has room for 16 encodings, and 15 are taken.
 @NullMarked
 package io.redisreplicaset.datanode.value;
 

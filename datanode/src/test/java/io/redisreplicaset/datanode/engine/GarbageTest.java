@@ -45,12 +45,12 @@ final class GarbageTest {
     @ParameterizedTest
     @CsvSource({
         "260, LPUSH list element; RPOP list",
-        "280, HSET hash field one; HSET hash field two",
-        "200, HGET hash field",
-        "160, SADD set member",
-        "220, SADD set other; SREM set other",
-        "770, ZADD zset 1 member; ZADD zset 2 member",
-        "1850, XADD stream * field value"
+        "160, HSET hash field one; HSET hash field two",
+        "140, HGET hash field",
+        "100, SADD set member",
+        "130, SADD set other; SREM set other",
+        "220, ZADD zset 1 member; ZADD zset 2 member",
+        "640, XADD stream * field value"
     })
     void a_hot_command_of_another_type_leaves_a_bounded_amount(long mostBytes, String commands) {
         client.sendTogether("LPUSH list first", "HSET hash field value", "SADD set member", "ZADD zset 0 first");

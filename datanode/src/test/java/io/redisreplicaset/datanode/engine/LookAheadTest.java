@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class LookAheadTest {
@@ -62,12 +63,40 @@ final class LookAheadTest {
     void knows_the_keys_of_a_command_wherever_they_stand(String command) {
         client.send("DEBUG POPULATE 20000");
         List.of("a", "b", "c", "d").forEach(key -> client.send("RPUSH " + key + " element"));
-        requests.request(Stream.of(command.split(" ")).map(Ascii::bytes).toArray(byte[][]::new));
+        request(command);
 
         look(0);
 
         assertThat(((CheckedMemory) node.core.keyspace().memory()).lastTouched())
                 .hasSize(3)
                 .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SADD large %s, SISMEMBER large %s",
+        "HSET large %s value, HGET large %s",
+        "HSETEX large EX 100 FIELDS 1 %s value, HINCRBY large %s 1",
+        "ZADD large 1 %s, ZADD large GT CH 2 %s"
+    })
+    void fetches_the_elements_that_will_be_looked_for_in_a_large_value(String filling, String asking) {
+        client.send("SETRANGE much 1000000 x");
+        for (int i = 0; i < 600; i++) {
+            client.send(filling.formatted("element" + i));
+        }
+        for (int i = 0; i < 3; i++) {
+            request(asking.formatted("element" + i));
+        }
+
+        look(0);
+
+        assertThat(((CheckedMemory) node.core.keyspace().memory()).lastTouched())
+                .hasSize(3)
+                .doesNotHaveDuplicates()
+                .doesNotContain(0);
+    }
+
+    private void request(String command) {
+        requests.request(Stream.of(command.split(" ")).map(Ascii::bytes).toArray(byte[][]::new));
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,11 +70,14 @@ final class DatabaseTest {
         int plain = putList("plain", StoredKey.NO_EXPIRY);
         int expiring = putList("expiring", 1000);
         int ofLongKey = putList(longKey, 1000);
-        int[] hashes = Stream.of("string", "plain", "missing", "expiring", longKey)
-                .mapToInt(key -> database.hash(bytes(key), 0, key.length()))
-                .toArray();
+        Prefetch keys = new Prefetch(memory);
+        StringBuilder names = new StringBuilder();
+        for (String key : new String[] {"string", "plain", "missing", "expiring", longKey}) {
+            keys.add(names.length(), key.length());
+            names.append(key);
+        }
 
-        database.fetch(hashes, hashes.length);
+        keys.run(database, bytes(names.toString()));
 
         assertThat(memory.lastTouched()).containsExactly(plain, expiring, ofLongKey);
     }

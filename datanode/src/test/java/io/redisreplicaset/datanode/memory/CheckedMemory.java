@@ -174,7 +174,9 @@ public final class CheckedMemory extends Memory {
     @Override
     public void touch(int[] references, int from, int to) {
         for (int i = from; i < to; i++) {
-            checkInUse(at(references[i]), 1);
+            if (references[i] != 0) {
+                checkInUse(at(references[i]), 1);
+            }
         }
         super.touch(references, from, to);
         lastTouched = Arrays.copyOfRange(references, from, to);

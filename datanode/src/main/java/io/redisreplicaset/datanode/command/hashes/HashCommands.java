@@ -40,6 +40,7 @@ public final class HashCommands {
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.UPDATES)
+                .prefetchesElement(2)
                 .runs(in -> in.reply().integer(setAll(in))));
         table.add(Group.HASH
                 .command("hmset", -4, "2.0.0", "Gives fields of a hash their values; the old name of HSET.")
@@ -48,6 +49,7 @@ public final class HashCommands {
                 .deprecated("4.0.0", "HSET")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.UPDATES)
+                .prefetchesElement(2)
                 .runs(in -> {
                     long _ = setAll(in);
                     in.reply().ok();
@@ -58,6 +60,7 @@ public final class HashCommands {
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
+                .prefetchesElement(2)
                 .runs(HashCommands::setIfNone));
         table.add(Group.HASH
                 .command("hget", 3, "2.0.0", "The value of a field.")
@@ -65,6 +68,7 @@ public final class HashCommands {
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(in -> replyValue(in, in.hash(in.read(1)), 2)));
         table.add(Group.HASH
                 .command("hmget", -3, "2.0.0", "The values of several fields.")
@@ -72,6 +76,7 @@ public final class HashCommands {
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(HashCommands::getSome));
         table.add(Group.HASH
                 .command("hdel", -3, "2.0.0", "Deletes fields.")
@@ -79,6 +84,7 @@ public final class HashCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
+                .prefetchesElement(2)
                 .runs(HashCommands::delete));
         table.add(Group.HASH
                 .command("hlen", 2, "2.0.0", "How many fields a hash has.")
@@ -96,6 +102,7 @@ public final class HashCommands {
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
+                .prefetchesElement(2)
                 .runs(in -> {
                     byte[] value = get(in, in.hash(in.read(1)), 2);
                     in.reply().integer(value == null ? 0 : value.length);
@@ -106,6 +113,7 @@ public final class HashCommands {
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
+                .prefetchesElement(2)
                 .runs(in -> in.reply().integer(get(in, in.hash(in.read(1)), 2) == null ? 0 : 1)));
         table.add(Group.HASH
                 .command("hkeys", 2, "2.0.0", "All fields.")

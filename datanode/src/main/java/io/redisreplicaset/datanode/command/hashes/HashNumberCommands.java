@@ -27,6 +27,7 @@ final class HashNumberCommands {
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
+                .prefetchesElement(2)
                 .runs(HashNumberCommands::add));
         table.add(Group.HASH
                 .command("hincrbyfloat", 4, "2.6.0", "Adds a decimal fraction to the number in a field.")
@@ -34,6 +35,7 @@ final class HashNumberCommands {
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
+                .prefetchesElement(2)
                 .runs(HashNumberCommands::addFraction));
     }
 

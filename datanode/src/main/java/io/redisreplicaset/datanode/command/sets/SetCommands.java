@@ -30,6 +30,7 @@ public final class SetCommands {
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
+                .prefetchesElement(2)
                 .runs(SetCommands::add));
         table.add(Group.SET
                 .command("srem", -3, "1.0.0", "Removes members.")
@@ -37,6 +38,7 @@ public final class SetCommands {
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
+                .prefetchesElement(2)
                 .runs(SetCommands::remove));
         table.add(Group.SET
                 .command("smove", 4, "1.0.0", "Moves a member to another set.")
@@ -52,6 +54,7 @@ public final class SetCommands {
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
+                .prefetchesElement(2)
                 .runs(in -> in.reply().integer(contains(in, in.set(in.read(1)), 2) ? 1 : 0)));
         table.add(Group.SET
                 .command("smismember", -3, "6.2.0", "Which of several are members.")
@@ -59,6 +62,7 @@ public final class SetCommands {
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(SetCommands::areMembers));
         table.add(Group.SET
                 .command("scard", 2, "1.0.0", "How many members a set has.")

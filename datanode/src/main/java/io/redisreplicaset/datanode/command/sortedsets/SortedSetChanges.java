@@ -29,6 +29,7 @@ final class SortedSetChanges {
                 .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.UPDATES)
+                .prefetchesElement(-1)
                 .runs(SortedSetChanges::add));
         table.add(Group.SORTED_SET
                 .command("zincrby", 4, "1.2.0", "Adds to the score of a member.")
@@ -36,6 +37,7 @@ final class SortedSetChanges {
                 .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
+                .prefetchesElement(3)
                 .runs(in -> change(in, new Options(false, false, false, false, false, true, 2))));
     }
 

@@ -38,6 +38,7 @@ public final class SortedSetCommands {
                 .complexity("O(M*log(N))")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
+                .prefetchesElement(2)
                 .runs(SortedSetCommands::remove));
         table.add(Group.SORTED_SET
                 .command("zcard", 2, "1.2.0", "How many members a sorted set has.")
@@ -55,6 +56,7 @@ public final class SortedSetCommands {
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(in -> replyScore(in, in.sortedSet(in.read(1)), 2)));
         table.add(Group.SORTED_SET
                 .command("zmscore", -3, "6.2.0", "The scores of several members.")
@@ -62,6 +64,7 @@ public final class SortedSetCommands {
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(SortedSetCommands::scores));
         table.add(Group.SORTED_SET
                 .command("zrank", 3, "2.0.0", "How many members come before one.")
@@ -69,6 +72,7 @@ public final class SortedSetCommands {
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(in -> rank(in, false)));
         table.add(Group.SORTED_SET
                 .command("zrevrank", 3, "2.0.0", "How many members come behind one.")
@@ -76,6 +80,7 @@ public final class SortedSetCommands {
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
+                .prefetchesElement(2)
                 .runs(in -> rank(in, true)));
         table.add(Group.SORTED_SET
                 .command("zscan", -3, "2.8.0", "Walks over the members, a few at a time.")
