@@ -39,6 +39,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
 
     private boolean isReading;
     private boolean isUnflushed;
+    private boolean isInBatch;
     private boolean isClosing;
     private boolean isGone;
     private boolean isPassedOn;
@@ -113,7 +114,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             // The thread is woken once for all replies of the turn.
             markUnflushed();
         } else {
-            flush();
+            isInBatch = true;
+            owner.replies().add(this, pendingBytes());
         }
     }
 
@@ -326,6 +328,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         ChannelHandlerContext ctx = context();
         ByteBuf unrun = Unpooled.wrappedBuffer(
                 Unpooled.wrappedBuffer(waitingRequest), Unpooled.wrappedBuffer(pending.bytes(), 0, pending.length()));
+        leaveBatch(ctx);
         channelInactive(ctx);
         context = null;
         carriage.leave(ctx, state, unrun);
@@ -362,6 +365,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     @Override
     public void flush() {
         isUnflushed = false;
+        isInBatch = false;
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
             engine.stats().writesProcessed += pendingBytes() > 0 ? 1 : 0;
@@ -443,7 +447,16 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         }
         ChannelHandlerContext ctx = context;
         if (ctx != null) {
+            leaveBatch(ctx);
             ChannelActions.close(ctx);
+        }
+    }
+
+    /// Another client's request ends this session: what was answered earlier in the turn still arrives.
+    private void leaveBatch(ChannelHandlerContext ctx) {
+        if (isInBatch) {
+            isInBatch = false;
+            ctx.flush();
         }
     }
 

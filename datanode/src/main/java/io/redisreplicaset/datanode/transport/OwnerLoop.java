@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// The event loop whose thread owns the data.
 ///
 /// ```
-///   run: [ requests of all ready connections ] -> end of turn -> flush who was written to -> sleep
+///   run: [ requests of all ready connections ] -> their replies -> end of turn -> flush who was written to -> sleep
 /// ```
 public final class OwnerLoop {
-    /// What one read may take in: enough for a deep pipeline, small enough to stay in the cache.
-    static final int READ_BYTES = 64 * 1024;
+    /// What one read may take in: enough for a deep pipeline, small enough to stay in the cache. A value of
+    /// 64 KiB fits with its key, and is spared a second read and a copy.
+    static final int READ_BYTES = 72 * 1024;
 
     /// Sleeps no longer than this, whatever the engine says.
     private static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -33,6 +34,8 @@ public final class OwnerLoop {
     private final Encryption encryption;
     private final OwnerInbox inbox;
     private final byte[] scratch = new byte[READ_BYTES];
+    private final ReplyBatch replies = new ReplyBatch();
+    private final Lingering lingering = new Lingering();
     private final SpareInput spareInput = new SpareInput();
     private final SpareLinks spareUpstream = new SpareLinks(this);
     private final List<Unflushed> unflushed = new ArrayList<>();
@@ -113,6 +116,10 @@ public final class OwnerLoop {
         return scratch;
     }
 
+    ReplyBatch replies() {
+        return replies;
+    }
+
     SpareInput spareInput() {
         return spareInput;
     }
@@ -137,6 +144,7 @@ public final class OwnerLoop {
         engine.servesMeanwhile(this::serve);
         while (!isStopping) {
             runReady(engine.maySleepNanos());
+            replies.flush();
             inbox.runBatch();
             endOfTurn(engine);
         }
@@ -149,20 +157,38 @@ public final class OwnerLoop {
             unflushed.get(i).flush();
         }
         loop.runNow();
+        replies.flush();
     }
 
     private void runReady(long maySleepNanos) {
-        if (maySleepNanos > 0) {
-            loop.run(Math.min(MAX_SLEEP_NANOS, maySleepNanos));
-        } else {
+        if (maySleepNanos <= 0) {
             // Not run(0): that waits until something arrives.
             loop.runNow();
+        } else if (maySleepNanos < Lingering.NANOS || !lingers()) {
+            loop.run(Math.min(MAX_SLEEP_NANOS, maySleepNanos));
         }
+    }
+
+    /// @return whether anything has come meanwhile, and was run
+    private boolean lingers() {
+        if (!lingering.isWorthTrying()) {
+            return false;
+        }
+        long end = clock.nanos() + Lingering.NANOS;
+        while (loop.runNow() == 0) {
+            if (clock.nanos() - end >= 0) {
+                lingering.wasInVain();
+                return false;
+            }
+        }
+        lingering.hasFound();
+        return true;
     }
 
     /// Reads all ready connections in the middle of a turn. That is possible behind the reading of a turn only.
     private void serve() {
         loop.runNow();
+        replies.flush();
         inbox.runBatch();
         flush();
         turnNanos = clock.nanos();

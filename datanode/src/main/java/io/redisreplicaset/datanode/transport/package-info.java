@@ -8,7 +8,7 @@
 ///
 /// | file | duty |
 /// |---|---|
-/// | [OwnerLoop] | the event loop whose thread owns the data |
+/// | [OwnerLoop], `Lingering` | the event loop whose thread owns the data; whether it looks again before it sleeps |
 /// | `IoThreads`, `Handover`, `OwnerInbox` | `io-threads`; a connection on one of them; their way to the owner |
 /// | [Listeners], `ProtectedMode` | the sockets that clients connect to; who may, where there is no password |
 /// | [Encryption], `Handshakes` | which connections have TLS; how it begins, and what that may cost |
@@ -17,6 +17,7 @@
 /// | `TlsIntake`, `TlsGate` | the socket's side of Netty's TLS handler; the session's side |
 /// | `ClientSession`, `OutputGuard` | one client's connection; what a client that does not read may cost |
 /// | `PendingInput`, `SpareInput` | what a client has sent that has not run yet; an array for that, used again |
+/// | `ReplyBatch` | the small replies of a turn, which leave together |
 /// | `ReadSwitch` | whether a connection is read: as long as nobody has a reason against it |
 /// | `SharedReadBuffer` | one buffer for all that is read |
 /// | [MasterPort], `Passage` | the port that means "the master"; one client on it |

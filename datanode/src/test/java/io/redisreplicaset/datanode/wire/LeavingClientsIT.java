@@ -72,6 +72,24 @@ final class LeavingClientsIT {
     }
 
     @Test
+    void a_client_that_another_closes_in_the_same_turn_has_its_reply() throws IOException {
+        try (Server node = node("1");
+                Wire sleeper = node.wire();
+                Wire closed = node.wire();
+                Wire other = node.wire()) {
+            other.say("PING");
+            String id = closed.say("CLIENT", "ID");
+            sleeper.send("DEBUG", "SLEEP", "0.2"); // so that the next two are there at once
+
+            closed.send("INCR", "n");
+            other.send("CLIENT", "KILL", "ID", id);
+
+            assertThat(other.readText()).isEqualTo("1");
+            assertThat(closed.readText()).isEqualTo("1");
+        }
+    }
+
+    @Test
     void a_paused_client_that_was_closed_writes_nothing() throws IOException {
         try (Server node = node("3");
                 Wire paused = node.wire();

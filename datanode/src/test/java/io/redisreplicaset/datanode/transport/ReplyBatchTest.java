@@ -1,0 +1,37 @@
+package io.redisreplicaset.datanode.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ReplyBatchTest {
+    private final ReplyBatch batch = new ReplyBatch();
+    private final List<Integer> flushed = new ArrayList<>();
+
+    private void answer(int connection, long bytes) {
+        batch.add(() -> flushed.add(connection), bytes);
+    }
+
+    @Test
+    void small_replies_leave_together_and_once_while_a_large_one_does_not_wait() {
+        answer(1, 5);
+        answer(2, ReplyBatch.MOST_BYTES + 1);
+        answer(3, ReplyBatch.MOST_BYTES);
+        assertThat(flushed).containsExactly(2);
+
+        batch.flush();
+        batch.flush();
+        assertThat(flushed).containsExactly(2, 1, 3);
+    }
+
+    @Test
+    void no_reply_waits_for_all_of_many_connections() {
+        for (int connection = 0; connection <= ReplyBatch.MOST_CONNECTIONS; connection++) {
+            answer(connection, 5);
+        }
+
+        assertThat(flushed).hasSize(ReplyBatch.MOST_CONNECTIONS);
+    }
+}
