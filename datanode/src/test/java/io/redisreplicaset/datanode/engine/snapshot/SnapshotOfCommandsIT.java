@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// owner wrote at its instant: a digest would miss expiry times, consumer groups and functions.
 final class SnapshotOfCommandsIT {
     private static final long SEED = Long.getLong("seed", 1);
+    private static final int MOST_TURNS_BESIDE = 20;
     private static final int COMMANDS_A_TURN = 25;
 
     /// To load a snapshot and take both digests costs far more than to write it.
@@ -84,7 +85,10 @@ final class SnapshotOfCommandsIT {
             Supplier<byte[]> walk = walk(node, new KeyspaceReader(memory.beginSnapshot(1L << 30)));
             turn(node, writes); // however the threads are scheduled, these changes come before the walk
             CompletableFuture<byte[]> written = CompletableFuture.supplyAsync(walk);
-            turn(node, writes);
+            int turns = 0;
+            do {
+                turn(node, writes);
+            } while (!written.isDone() && ++turns < MOST_TURNS_BESIDE);
 
             assertThat(Arrays.mismatch(written.join(), wanted))
                     .as("first byte that differs, seed %d, snapshot %d", SEED, snapshot)
