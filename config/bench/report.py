@@ -3,8 +3,10 @@ import datetime
 import html
 import os
 
+from rows import LISTS, MOST_BYTES, STREAMS
+
 HEADING = (f"{'requests a second':54} {'node':>9} {'redis-server':>12} {'ratio':>6}   {'[of each pair]':16}"
-           f" {'processor, µs':>14} {'p50, ms':>14} {'p99':>14} {'p99.9':>14} {'longest':>14}")
+           f" {'processor, µs':>14} {'p50, ms':>14} {'p99':>14} {'p99.9':>14} {'longest':>14} {'p99, ratio':>14}")
 OF_BOTH = ("work", "p50", "p99", "p999", "longest")
 
 
@@ -24,7 +26,8 @@ def cells(found):
     ours, theirs = found.both("rate")
     ratios = found.ratios()
     return [f"{ours:,.0f}", f"{theirs:,.0f}", f"{found.ratio():.2f}", f"{ratios[0]:.2f} to {ratios[-1]:.2f}",
-            *(" / ".join(f"{value:.2f}" for value in found.both(figure)) for figure in OF_BOTH)]
+            *(" / ".join(f"{value:.2f}" for value in found.both(figure)) for figure in OF_BOTH),
+            f"{found.ratio('p99'):.2f}"]
 
 
 def line(point, found):
@@ -36,10 +39,11 @@ def line(point, found):
 def table(measured, about):
     """@param about what was measured of the processes themselves"""
     rows = [["requests a second", "node", "redis-server", "ratio", "of each pair",
-             "processor, µs", "p50, ms", "p99", "p99.9", "longest"],
-            ["---"] * 10, *([title(point), *cells(found)] for point, found in measured)]
+             "processor, µs", "p50, ms", "p99", "p99.9", "longest", "p99, ratio"],
+            ["---"] * 11, *([title(point), *cells(found)] for point, found in measured)]
     text = (f"{datetime.date.today()}, {os.cpu_count()} processors. 50 clients and values of 64 bytes where nothing"
-            " else is said. Right of the ratios stand figures of the node / of redis-server: what a request takes of a"
+            f" else is said. Keys are drawn from a million; streams from {STREAMS:,}, the lists of LRANGE from {LISTS:,}, and"
+            f" large values from as many as fill {MOST_BYTES >> 20} MiB. Right of the ratios stand figures of the node / of redis-server: what a request takes of a"
             " processor, which a busy machine changes least, and how long clients wait.\n\n")
     text += "".join("| " + " | ".join(row) + " |\n" for row in rows)
     if about:

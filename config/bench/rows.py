@@ -6,6 +6,7 @@ from servers import RANDOM
 MILLION = 1_000_000
 LISTS = 10_000  # of 100 elements each
 STREAMS = 100_000  # of which each takes 4 KiB of a redis-server from its first entry on
+MOST_BYTES = 1 << 29  # of data that a server is filled with: large values get fewer keys
 VALUE = "<value>"
 
 SCRIPT = """local count = redis.call('INCR', KEYS[1])
