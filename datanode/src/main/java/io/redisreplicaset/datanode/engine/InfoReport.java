@@ -52,7 +52,7 @@ public final class InfoReport {
             "cluster",
             "keyspace");
 
-    /// What they count does not exist here. Tools that add them up must find them all the same.
+    /// What they count does not exist here, or is not counted. Tools that add them up must find them all the same.
     private static final List<String> ALWAYS_ZERO = List.of(
             "reply_buffer_shrinks",
             "reply_buffer_expands",

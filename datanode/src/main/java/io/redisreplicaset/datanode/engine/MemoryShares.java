@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
-/// How a process divides the memory that it may use, so that it never needs more: a process that does is killed,
-/// and takes its data with it.
+/// How a process divides the memory that it may use, so that it stays within it: a process that does not is killed,
+/// and takes its data with it. Only a `maxmemory` that was set too high, and [#ceilingBytes], go beyond the shares.
 ///
 /// ```
 ///   | heap | buffers | JVM |                  the rest                      |
@@ -108,14 +108,14 @@ public record MemoryShares(long systemBytes, long heapBytes, long bufferBytes, b
     /// What the data may take with their holes and a snapshot.
     ///
     /// @param maxDataBytes `maxmemory` in force
-    long takenBytes(long maxDataBytes) {
+    long mostTakenBytes(long maxDataBytes) {
         return Math.max(rest(), maxDataBytes / 4 * 5);
     }
 
     /// The hard limit, at which a running request gets `-OOM`. A request that adds no more than it brings never gets
-    /// here. What is above [#takenBytes] is borrowed from the heap and the buffers, which are seldom full.
+    /// here. What is above [#mostTakenBytes] is borrowed from the heap and the buffers, which are seldom full.
     long ceilingBytes(long maxDataBytes) {
-        return knowsJvmLimits ? takenBytes(maxDataBytes) + changesBytes() : Long.MAX_VALUE;
+        return knowsJvmLimits ? mostTakenBytes(maxDataBytes) + changesBytes() : Long.MAX_VALUE;
     }
 
     /// What a snapshot may hold of the memory that changes while it runs.

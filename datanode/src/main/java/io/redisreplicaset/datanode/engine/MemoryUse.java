@@ -106,7 +106,7 @@ public final class MemoryUse {
     /// Whether holes between the data have grown so large that they endanger the process. To evict keys would only
     /// make more of them: they have to be closed first.
     boolean isFullOfHoles() {
-        return memory.takenBytes() > shares.takenBytes(maxBytes);
+        return memory.takenBytes() > shares.mostTakenBytes(maxBytes);
     }
 
     /// Ends a snapshot that makes the memory [#isFullOfHoles]: its budget was what the data left when it began, and
@@ -114,7 +114,7 @@ public final class MemoryUse {
     ///
     /// @return whether the memory is not that full now
     boolean makeWay() {
-        return !isFullOfHoles() || memory.makeWay(shares.takenBytes(maxBytes));
+        return !isFullOfHoles() || memory.makeWay(shares.mostTakenBytes(maxBytes));
     }
 
     /// What the running snapshot, or else one that begins now, may hold of the memory that changes while it runs.

@@ -32,6 +32,30 @@
 /// start (16 above 32 GiB) and is unsigned; 0 is none. What the allocator knows of a piece lies outside of the data: to
 /// free one writes no data.
 ///
+/// # How much there is
+///
+/// ```
+///     | pieces | ends of runs | holes, and what a snapshot holds | free pages | addresses without pages |
+///     '- used -'              |                                  |            |                         |
+///     '------ compacted ------'                                  |            |                         |
+///     '------------------------- taken --------------------------'            |                         |
+///     '------------------------------ resident -------------------------------'                         |
+///     '------------------------------------------- capacity --------------------------------------------'
+/// ```
+/// [Memory#prepare] asks for addresses, [Memory#affords] for what the process may use.
+///
+/// # To write code that changes data
+///
+/// 1. Call [Memory#willWrite] before old bytes change; a new piece needs none.
+/// 2. Make sure of memory before the first change: the engine [prepares][Memory#prepare] what a request brings, and
+///    whoever adds more asks again.
+/// 3. Keep no reference beyond a command, since compaction moves pieces, and let compaction reach each new kind of
+///    piece.
+///
+/// Tests run on `CheckedMemory`, which fails at a change that was not announced and at a read of a freed piece.
+/// `SnapshotProtocolIT` breaks the protocol below on purpose, by replacing lines of this package: who edits one of
+/// those edits it there, too.
+///
 /// # A snapshot
 ///
 /// The owner begins one between two commands, at a cost that does not depend on the data. From then on it keeps the
@@ -80,6 +104,8 @@
 /// which has to publish safely, as a queue or the start of a thread does.
 ///
 /// # Where it runs
+///
+/// Tests run on Linux on x86-64. What is said of ARM and of old kernels is argued, and has not been run.
 ///
 /// | system | what happens |
 /// |---|---|
