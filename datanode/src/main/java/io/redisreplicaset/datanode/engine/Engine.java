@@ -341,6 +341,9 @@ public final class Engine {
         } else if (sweeps.untilNextNanos(now) == 0) {
             sweeps.sweep(now);
         }
+        if (wantsToEvict()) {
+            eviction.makeRoom();
+        }
         for (EnginePart part : parts.all()) {
             part.endOfTurn(now);
         }
@@ -385,10 +388,14 @@ public final class Engine {
         limit.refuseSilent();
     }
 
+    private boolean wantsToEvict() {
+        return eviction.isBehind() && !control.pausesTicks();
+    }
+
     /// Nanoseconds that the event loop may sleep if nothing arrives.
     public long maySleepNanos() {
         long now = core.clock().nanos();
-        long nanos = parked.wantTurn() ? 0 : Math.max(0, nextTickNanos - now);
+        long nanos = parked.wantTurn() || wantsToEvict() ? 0 : Math.max(0, nextTickNanos - now);
         nanos = Math.min(nanos, upkeep.untilNextNanos(now));
         nanos = Math.min(nanos, sweeps.untilNextNanos(now));
         nanos = Math.min(nanos, blocked.nextEndNanos(now));

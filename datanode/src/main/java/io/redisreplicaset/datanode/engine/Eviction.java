@@ -28,6 +28,7 @@ final class Eviction {
     private final BooleanSupplier leavesData;
     private final EvictionPool pool;
     private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
+    private boolean isBehind;
 
     /// @param leavesData the history is somebody else's, or stands still
     Eviction(EngineCore core, BooleanSupplier leavesData, Engine.Parts parts, PauseGate pause) {
@@ -58,6 +59,7 @@ final class Eviction {
     /// @return false where nothing may be added: there is too much, and no key that may go
     boolean makeRoom() {
         boolean hasRoom = true;
+        isBehind = false;
         if (use.isSpent()) {
             hasRoom = leavesData.getAsBoolean() || evict();
             stats.excess(use.isSpent(), clock.nanos());
@@ -66,6 +68,11 @@ final class Eviction {
         }
         boolean fits = use.makeWay();
         return hasRoom && (fits || leavesData.getAsBoolean());
+    }
+
+    /// Whether the last call of [#makeRoom] ran out of time: the next one is due at once, also where no request comes.
+    boolean isBehind() {
+        return isBehind;
     }
 
     private boolean evict() {
@@ -83,6 +90,7 @@ final class Eviction {
                 found = freeSomething(samples);
             }
         } while (found && goesOn() && clock.nanos() - deadline < 0);
+        isBehind = found && goesOn();
         latency.took(LatencyMonitor.EVICTION, clock.nanos() - began, clock.unixMillis());
         return found;
     }

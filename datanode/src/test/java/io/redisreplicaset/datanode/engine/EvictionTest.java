@@ -252,6 +252,31 @@ final class EvictionTest {
     }
 
     @Test
+    void a_node_that_nobody_asks_goes_on_evicting_until_it_is_within_its_limit_and_then_sleeps() {
+        fill(0, 500);
+        client.send("CONFIG SET maxmemory-eviction-tenacity 0");
+        limit("allkeys-random", -300_000);
+        node.pass(100);
+
+        for (int turn = 0; turn < 100 && node.engine.maySleepNanos() == 0; turn++) {
+            node.turn();
+        }
+
+        assertThat(node.core.memoryUse().isSpent()).isFalse();
+        assertThat(node.engine.maySleepNanos()).isPositive();
+    }
+
+    @Test
+    void the_doctor_says_that_memory_is_spent() {
+        client.send("SETRANGE large 6000000 x");
+        assertThat(client.send("MEMORY DOCTOR")).doesNotContain("maxmemory");
+
+        limit("noeviction", -1);
+
+        assertThat(client.send("MEMORY DOCTOR")).contains("maxmemory", "noeviction");
+    }
+
+    @Test
     void what_was_flushed_is_freed_before_any_key_goes() {
         fill(0, 200);
         client.send("FLUSHALL");

@@ -2,6 +2,7 @@ package io.redisreplicaset.datanode.command.admin;
 
 import io.redisreplicaset.datanode.command.MemoryFacts;
 import io.redisreplicaset.datanode.command.Node;
+import io.redisreplicaset.datanode.config.Directives;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +37,12 @@ final class MemoryDoctor {
 
     private static List<String> findings(MemoryFacts facts, Node node) {
         List<String> findings = new ArrayList<>();
+        if (node.stats().isInExcess()) {
+            findings.add("The node is full: it uses " + facts.used() / MB
+                    + " MB, which is more than maxmemory. Its policy is "
+                    + node.settings().get(Directives.MAX_MEMORY_POLICY)
+                    + "; where that finds no key to remove, writes get -OOM.");
+        }
         if (MemoryFacts.ratio(facts.peak(), facts.used()) > MUCH_PEAK) {
             findings.add("At its peak the node used " + facts.peak() / MB + " MB, and now " + facts.used() / MB
                     + " MB. What is free goes back to the system by and by, while no snapshot runs.");
