@@ -20,7 +20,8 @@ final class MemoryUpkeep {
     /// Compaction can wait, and a client that comes meanwhile can't.
     private static final long COMPACTION_SLICE_NANOS = 100_000;
 
-    /// While requests come, compaction rests between its slices: the fewer holes there are, the longer.
+    /// While requests come, compaction rests between its slices: the fewer holes there are, the longer. Where
+    /// memory runs short it does not.
     ///
     /// ```
     ///     holes, of the data:    a tenth or less    half       as much
@@ -78,7 +79,7 @@ final class MemoryUpkeep {
     }
 
     private long restLeftNanos(long nowNanos) {
-        boolean mayRest = stats.commandsProcessed != commandsAtLastSlice && !use.isFullOfHoles();
+        boolean mayRest = stats.commandsProcessed != commandsAtLastSlice && !use.isNearlyFullOfHoles();
         return mayRest ? Math.max(0, restEndNanos - nowNanos) : 0;
     }
 
@@ -91,7 +92,7 @@ final class MemoryUpkeep {
         }
         long now = clock.nanos();
         if (keyspace.isCompacting() && !keyspace.hasRemains() && restLeftNanos(now) == 0) {
-            compact(now + (use.isFullOfHoles() ? SLICE_NANOS : COMPACTION_SLICE_NANOS));
+            compact(now + (use.isNearlyFullOfHoles() ? SLICE_NANOS : COMPACTION_SLICE_NANOS));
         }
     }
 

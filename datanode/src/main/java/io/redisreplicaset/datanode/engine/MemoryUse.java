@@ -109,6 +109,12 @@ public final class MemoryUse {
         return memory.takenBytes() > shares.mostTakenBytes(maxBytes);
     }
 
+    /// Whether holes have taken more than half of the room that the data leave, so that it is time to hurry.
+    boolean isNearlyFullOfHoles() {
+        long holes = memory.takenBytes() - memory.compactedBytes();
+        return memory.takenBytes() + holes > shares.mostTakenBytes(maxBytes);
+    }
+
     /// Ends a snapshot that makes the memory [#isFullOfHoles]: its budget was what the data left when it began, and
     /// they may have grown since.
     ///

@@ -61,6 +61,23 @@ final class MemoryUpkeepTest {
         assertThat(node.core.keyspace().isCompacting()).isFalse();
     }
 
+    @Test
+    void compaction_does_not_rest_where_holes_have_taken_most_of_the_room_that_the_data_leave() {
+        EngineUnderTest node = new EngineUnderTest();
+        MemoryUpkeep upkeep = new MemoryUpkeep(node.core);
+        beginCompaction(node, "first");
+        upkeep.endOfTurn();
+        beginCompaction(node, "second");
+        Memory memory = node.core.keyspace().memory();
+        memory.allocate(16 * MB);
+        long taken = memory.takenBytes();
+
+        node.core.memoryUse().shares(new MemoryShares(taken + 100_000 + MemoryShares.JVM_BYTES + 2 * MB, MB, MB));
+
+        assertThat(node.core.memoryUse().isFullOfHoles()).isFalse();
+        assertThat(upkeep.untilNextNanos(node.core.clock().nanos())).isZero();
+    }
+
     /// Of a few spans, three quarters of whose keys have gone.
     private static void beginCompaction(EngineUnderTest node, String prefix) {
         ClientUnderTest client = node.client();
