@@ -113,6 +113,9 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         if (isOnIoThread) {
             // The thread is woken once for all replies of the turn.
             markUnflushed();
+        } else if (owner.kind().defersWrites()) {
+            // Flushed behind the reads, they would wait for the end of the turn, and for its scripts.
+            flush();
         } else {
             isInBatch = true;
             owner.replies().add(this, pendingBytes());

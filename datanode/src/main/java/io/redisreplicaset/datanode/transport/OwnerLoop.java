@@ -171,7 +171,8 @@ public final class OwnerLoop {
 
     /// @return whether anything has come meanwhile, and was run
     private boolean lingers() {
-        if (!lingering.isWorthTrying()) {
+        // Where its own writes are events, the loop would always find something.
+        if (kind.defersWrites() || !lingering.isWorthTrying()) {
             return false;
         }
         long end = clock.nanos() + Lingering.NANOS;

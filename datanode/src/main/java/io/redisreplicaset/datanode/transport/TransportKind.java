@@ -44,6 +44,12 @@ public enum TransportKind {
         return kind;
     }
 
+    /// Whether a flush only puts a write into a ring, which the loop hands to the kernel with its next read. The end of
+    /// that write is an event of its own.
+    boolean defersWrites() {
+        return this == IO_URING;
+    }
+
     IoHandlerFactory handlers() {
         return switch (this) {
             case EPOLL -> EpollIoHandler.newFactory();
