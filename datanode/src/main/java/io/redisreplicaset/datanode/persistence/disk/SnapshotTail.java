@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// disk's thread reads a little ahead; the owner takes block after block and never waits.
 ///
 /// The owner hands empty blocks over, and gets them back filled. If the disk's thread took them itself, it would hold
-/// the
-/// lock of the pool while that grows: on busy processors the owner waited up to 30 ms for it.
+/// the lock of the pool while that grows: on busy processors the owner waited up to 30 ms for it.
 public final class SnapshotTail {
     static final int BLOCK_BYTES = 128 * 1024;
     private static final int MAX_BLOCKS_AHEAD = 8;
