@@ -389,7 +389,7 @@ public final class Engine {
     }
 
     private boolean wantsToEvict() {
-        return eviction.isBehind() && !control.pausesTicks();
+        return eviction.wantsTurn() && !control.pausesTicks();
     }
 
     /// Nanoseconds that the event loop may sleep if nothing arrives.

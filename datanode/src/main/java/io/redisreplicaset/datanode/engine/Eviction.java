@@ -7,6 +7,7 @@ import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 import io.redisreplicaset.datanode.keyspace.EvictionPool;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,12 @@ final class Eviction {
     /// Keys between two looks at the clock.
     private static final int KEYS_AT_ONCE = 16;
 
+    /// Of the history, beyond the backlog.
+    private static final long MOST_UNSENT_BYTES = 1 << 20;
+
     private final MemoryUse use;
+    private final ReplicationStream stream;
+    private final BooleanSupplier isLoading;
     private final Keyspace keyspace;
     private final Settings settings;
     private final Propagation propagation;
@@ -33,6 +39,8 @@ final class Eviction {
     /// @param leavesData the history is somebody else's, or stands still
     Eviction(EngineCore core, BooleanSupplier leavesData, Engine.Parts parts, PauseGate pause) {
         this.use = core.memoryUse();
+        this.stream = core.stream();
+        this.isLoading = core::isLoading;
         this.keyspace = core.keyspace();
         this.settings = core.settings();
         this.propagation = core.propagation();
@@ -70,9 +78,12 @@ final class Eviction {
         return hasRoom && (fits || leavesData.getAsBoolean());
     }
 
-    /// Whether the last call of [#makeRoom] ran out of time: the next one is due at once, also where no request comes.
-    boolean isBehind() {
-        return isBehind;
+    /// Whether the last call of [#makeRoom] ran out of time, and the next one is due at once though no request comes.
+    /// Replicas have to keep up with the deletions, or they would be dropped; and a load has the turns for itself.
+    boolean wantsTurn() {
+        return isBehind
+                && stream.allocatedBytes() <= stream.capacityBytes() + MOST_UNSENT_BYTES
+                && !isLoading.getAsBoolean();
     }
 
     private boolean evict() {

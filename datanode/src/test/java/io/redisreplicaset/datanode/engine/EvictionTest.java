@@ -267,6 +267,20 @@ final class EvictionTest {
     }
 
     @Test
+    void it_does_not_hurry_while_a_replica_has_not_taken_what_was_written() {
+        client.send("CONFIG SET repl-backlog-size 16kb maxmemory-eviction-tenacity 0");
+        fill(0, 3000);
+        limit("allkeys-random", -2_000_000);
+        node.pass(100);
+        assertThat(node.engine.maySleepNanos()).isPositive();
+
+        node.history();
+        node.pass(100);
+
+        assertThat(node.engine.maySleepNanos()).isZero();
+    }
+
+    @Test
     void the_doctor_says_that_memory_is_spent() {
         client.send("SETRANGE large 6000000 x");
         assertThat(client.send("MEMORY DOCTOR")).doesNotContain("maxmemory");

@@ -39,7 +39,7 @@ final class MemoryDoctor {
         List<String> findings = new ArrayList<>();
         if (node.stats().isInExcess()) {
             findings.add("The node is full: it uses " + facts.used() / MB
-                    + " MB, which is more than maxmemory. Its policy is "
+                    + " MB, and maxmemory leaves no room for more. Its policy is "
                     + node.settings().get(Directives.MAX_MEMORY_POLICY)
                     + "; where that finds no key to remove, writes get -OOM.");
         }
