@@ -49,7 +49,8 @@ final class MemoryUpkeep {
     /// Looks for holes, now and then.
     void tick(long nowNanos) {
         long used = keyspace.memory().usedBytes();
-        boolean hasHoles = keyspace.memory().takenBytes() > used + used / TOLERATED_PART + TOLERATED_BYTES;
+        boolean hasHoles = keyspace.memory().takenBytes() > used + used / TOLERATED_PART + TOLERATED_BYTES
+                || use.isNearlyFullOfHoles();
         if (((hasHoles && nowNanos - nextLookNanos >= 0) || use.isFullOfHoles()) && !isFreeing()) {
             nextLookNanos = nowNanos + PAUSE_NANOS;
             keyspace.beginCompaction();

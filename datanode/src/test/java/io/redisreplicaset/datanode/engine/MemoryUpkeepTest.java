@@ -62,12 +62,12 @@ final class MemoryUpkeepTest {
     }
 
     @Test
-    void compaction_does_not_rest_where_holes_have_taken_most_of_the_room_that_the_data_leave() {
+    void compaction_begins_and_does_not_rest_where_holes_have_taken_most_of_the_room_that_the_data_leave() {
         EngineUnderTest node = new EngineUnderTest();
         MemoryUpkeep upkeep = new MemoryUpkeep(node.core);
         beginCompaction(node, "first");
         upkeep.endOfTurn();
-        beginCompaction(node, "second");
+        makeHoles(node, "second");
         Memory memory = node.core.keyspace().memory();
         memory.allocate(16 * MB);
         long taken = memory.takenBytes();
@@ -75,11 +75,19 @@ final class MemoryUpkeepTest {
         node.core.memoryUse().shares(new MemoryShares(taken + 100_000 + MemoryShares.JVM_BYTES + 2 * MB, MB, MB));
 
         assertThat(node.core.memoryUse().isFullOfHoles()).isFalse();
+        upkeep.tick(node.core.clock().nanos() + 5_000_000_000L);
+        assertThat(node.core.keyspace().isCompacting()).isTrue();
         assertThat(upkeep.untilNextNanos(node.core.clock().nanos())).isZero();
     }
 
-    /// Of a few spans, three quarters of whose keys have gone.
     private static void beginCompaction(EngineUnderTest node, String prefix) {
+        makeHoles(node, prefix);
+        node.core.keyspace().beginCompaction();
+        assertThat(node.core.keyspace().isCompacting()).isTrue();
+    }
+
+    /// A few spans, three quarters of whose keys have gone.
+    private static void makeHoles(EngineUnderTest node, String prefix) {
         ClientUnderTest client = node.client();
         for (int i = 0; i < 400; i++) {
             client.send("SETRANGE " + prefix + i + " 1000 x");
@@ -87,7 +95,5 @@ final class MemoryUpkeepTest {
         for (int i = 0; i < 400; i++) {
             client.send((i % 4 == 0 ? "EXISTS " : "DEL ") + prefix + i);
         }
-        node.core.keyspace().beginCompaction();
-        assertThat(node.core.keyspace().isCompacting()).isTrue();
     }
 }
