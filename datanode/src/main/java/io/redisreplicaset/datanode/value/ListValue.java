@@ -4,12 +4,15 @@ import io.redisreplicaset.datanode.structure.Packed;
 import io.redisreplicaset.datanode.structure.Tree;
 import io.redisreplicaset.datanode.structure.TreeCursor;
 import io.redisreplicaset.datanode.structure.TreeEnd;
+import java.util.function.ObjIntConsumer;
 
 /// A list. It stands in one row while it is small, then in many, which a tree finds by position.
 ///
 /// The rows at the head of a long list fill from their end, so that LPUSH moves no element. The number of a row's entry
 /// in the tree is the [Packed#gap] that is left.
 public final class ListValue extends Compound {
+    private static final int MOST_LENT_BYTES = 256;
+
     /// Most bytes that an element takes beside its own.
     private static final int AROUND_ELEMENT = 11;
 
@@ -188,13 +191,39 @@ public final class ListValue extends Compound {
 
     /// Visits the elements from one index to before another.
     public void forEach(long from, long to, Visitor visitor) {
+        walk(from, to, (index, row, at) -> visitor.element(index, row.bytes(at)));
+    }
+
+    /// The same for a caller that keeps no element: it is lent an array, and told how many of its bytes count.
+    public void lendEach(long from, long to, ObjIntConsumer<byte[]> borrower) {
+        byte[] lent = new byte[MOST_LENT_BYTES];
+        walk(from, to, (_, row, at) -> {
+            int length = row.contentLength(at);
+            if (row.isNumber(at) || length > lent.length) {
+                byte[] own = row.bytes(at);
+                borrower.accept(own, own.length);
+            } else {
+                memory.copyOut(row.stringAt(at), lent, 0, length);
+                borrower.accept(lent, length);
+            }
+            return true;
+        });
+    }
+
+    @FunctionalInterface
+    private interface PlaceVisitor {
+        /// @return whether the walk goes on
+        boolean element(long index, Packed row, int at);
+    }
+
+    private void walk(long from, long to, PlaceVisitor visitor) {
         long index = from;
         TreeCursor cursor = isPacked() ? null : tree().at(from);
         while (index < to) {
             Packed row = cursor == null ? row() : row(cursor);
             int at = row.at((int) (index - (cursor == null ? 0 : cursor.position())));
             for (; at != 0 && index < to; at = row.next(at)) {
-                if (!visitor.element(index++, row.bytes(at))) {
+                if (!visitor.element(index++, row, at)) {
                     return;
                 }
             }

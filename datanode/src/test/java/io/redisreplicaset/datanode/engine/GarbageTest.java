@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.redisreplicaset.datanode.resp.Request;
 import java.lang.management.ManagementFactory;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,5 +61,14 @@ final class GarbageTest {
         allocatedBy(requests);
 
         assertThat(allocatedBy(requests) / RUNS).isLessThanOrEqualTo(mostBytes);
+    }
+
+    @Test
+    void a_range_of_a_list_leaves_nothing_for_each_element() {
+        client.send("RPUSH list" + " element".repeat(100));
+        Request request = Request.of("LRANGE", "list", "0", "-1");
+        allocatedBy(request);
+
+        assertThat(allocatedBy(request) / RUNS).isLessThan(800);
     }
 }

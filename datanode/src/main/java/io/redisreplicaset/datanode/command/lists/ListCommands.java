@@ -164,10 +164,7 @@ public final class ListCommands {
             return;
         }
         in.reply().array((int) (to - from));
-        list.forEach(from, to, (_, element) -> {
-            in.reply().bulk(element);
-            return true;
-        });
+        list.lendEach(from, to, (element, length) -> in.reply().bulk(element, 0, length));
     }
 
     private static void replace(Invocation in) {
