@@ -651,6 +651,19 @@ spec:
               auth:
                 description: Passwords and users.
                 properties:
+                  defaultUser:
+                    description: The user `default`. A change is applied without a restart.
+                    properties:
+                      passwordless:
+                        description: "When true every client that can reach the set is the user `default`, without a password. All other users still need theirs. Default: false."
+                        type: boolean
+                      rules:
+                        description: "Keys, channels and commands as ACL SETUSER takes them, for example `~* &* +@all -@admin`. No passwords. Default: `~* &* +@all`."
+                        maxLength: 1024
+                        minLength: 1
+                        pattern: "^([-+~%&(][!-~]*|allkeys|allchannels|allcommands)( ([-+~%&(][!-~]*|allkeys|allchannels|allcommands))*$"
+                        type: string
+                    type: object
                   rotationGraceSeconds:
                     description: "How long a replaced password of an application still logs in, from when all nodes take the new one. Default: 3600."
                     format: int32
@@ -922,6 +935,31 @@ spec:
                 - IfNotPresent
                 - Never
                 type: string
+              inheritedMetadata:
+                description: Labels and annotations of every object that the operator creates for the set. A change is applied without a restart.
+                properties:
+                  annotations:
+                    additionalProperties:
+                      maxLength: 4096
+                      type: string
+                    description: Annotations to add.
+                    maxProperties: 32
+                    type: object
+                  labels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: Labels to add.
+                    maxProperties: 32
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .labels
+                  message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                  rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                - fieldPath: .annotations
+                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               networkPolicy:
                 default:
                   enabled: false
@@ -1523,6 +1561,31 @@ spec:
                 - fieldPath: .volumes
                   message: none is a hostPath
                   rule: "!has(self.volumes) || self.volumes.all(v, !has(v.hostPath))"
+              pvcMetadata:
+                description: "Labels and annotations of the PVCs, existing ones too. They override inheritedMetadata."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      maxLength: 4096
+                      type: string
+                    description: Annotations to add.
+                    maxProperties: 32
+                    type: object
+                  labels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: string
+                    description: Labels to add.
+                    maxProperties: 32
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .labels
+                  message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                  rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                - fieldPath: .annotations
+                  message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                  rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
               replicas:
                 default: 3
                 description: "Number of data nodes, the master included. `kubectl scale` changes it."
@@ -1559,13 +1622,45 @@ spec:
               services:
                 default:
                   type: ClusterIP
-                description: "The Services of clients, <set> and <set>-ro."
+                description: The Services of clients.
                 properties:
+                  allNodes:
+                    description: "Creates <set>-all; {} is enough. It selects all data nodes, and each of them proxies to the master: for load balancers that register targets slowly, and for kubectl port-forward."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: "Annotations of this Service, in addition to services.annotations."
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels of this Service.
+                        maxProperties: 32
+                        type: object
+                      type:
+                        description: "Type of this Service. Default: services.type."
+                        enum:
+                        - ClusterIP
+                        - LoadBalancer
+                        - NodePort
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   annotations:
                     additionalProperties:
                       maxLength: 4096
                       type: string
-                    description: "Annotations of both Services, such as those that a load balancer reads."
+                    description: "Annotations of <set>, <set>-ro and <set>-all, such as those that a load balancer reads."
                     maxProperties: 32
                     type: object
                   announcedHost:
@@ -1597,12 +1692,84 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  master:
+                    description: "Settings of <set> alone, the Service of the master."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: "Annotations of this Service, in addition to services.annotations."
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels of this Service.
+                        maxProperties: 32
+                        type: object
+                      type:
+                        description: "Type of this Service. Default: services.type."
+                        enum:
+                        - ClusterIP
+                        - LoadBalancer
+                        - NodePort
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
+                  masterAliases:
+                    description: "Names of your own for the master's Service. Each is a ClusterIP Service with the endpoint of <set>, which remains."
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-type: atomic
                   nodePort:
-                    description: "The port on the hosts that leads to the master. Default: one that the cluster chooses."
+                    description: "The node port of <set>. Default: one that the cluster chooses."
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
+                  replicas:
+                    description: "Settings of <set>-ro alone, the Service of the replicas."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: "Annotations of this Service, in addition to services.annotations."
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels of this Service.
+                        maxProperties: 32
+                        type: object
+                      type:
+                        description: "Type of this Service. Default: services.type."
+                        enum:
+                        - ClusterIP
+                        - LoadBalancer
+                        - NodePort
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   trafficDistribution:
                     description: "PreferClose: <set>-ro leads to replicas in the client's own zone where there are any. Needs Kubernetes 1.31."
                     enum:
@@ -1610,7 +1777,7 @@ spec:
                     type: string
                   type:
                     default: ClusterIP
-                    description: Type of both Services.
+                    description: Type of each client Service that sets none of its own.
                     enum:
                     - ClusterIP
                     - LoadBalancer
@@ -1626,13 +1793,16 @@ spec:
                   rule: "!has(self.ipFamilies) || size(self.ipFamilies) < 2 || (self.ipFamilies[0] != self.ipFamilies[1] && has(self.ipFamilyPolicy) && self.ipFamilyPolicy != 'SingleStack')"
                 - fieldPath: .loadBalancerSourceRanges
                   message: "needs type LoadBalancer, and every entry is a range such as 10.0.0.0/8"
-                  rule: "!has(self.loadBalancerSourceRanges) || (self.type == 'LoadBalancer' && self.loadBalancerSourceRanges.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')))"
+                  rule: "!has(self.loadBalancerSourceRanges) || ('LoadBalancer' in [(has(self.master) && has(self.master.type) ? self.master.type : self.type), (has(self.replicas) && has(self.replicas.type) ? self.replicas.type : self.type), (!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type)] && self.loadBalancerSourceRanges.all(n, n.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')))"
                 - fieldPath: .nodePort
                   message: needs type NodePort or LoadBalancer
-                  rule: '!has(self.nodePort) || self.type != ''ClusterIP'''
+                  rule: "!has(self.nodePort) || (has(self.master) && has(self.master.type) ? self.master.type : self.type) != 'ClusterIP'"
                 - fieldPath: .announcedHost
                   message: "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address"
-                  rule: "!has(self.announcedHost) || (self.type != 'ClusterIP' && self.announcedHost.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|^[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}$'))"
+                  rule: "!has(self.announcedHost) || (((has(self.master) && has(self.master.type) ? self.master.type : self.type) != 'ClusterIP' || (!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type) != 'ClusterIP') && self.announcedHost.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$|^[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7}$'))"
+                - fieldPath: .masterAliases
+                  message: "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel"
+                  rule: "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && !n.matches('^.*-(ro|all|nodes|sentinel)$'))"
               source:
                 description: "A Redis, a Valkey or another set that this one follows, read-only, until the annotation redisreplicaset.io/cutover. A set that holds data keeps them until a person gives them up."
                 properties:

@@ -87,6 +87,18 @@
 - {case: a Service type that leads to no pod, field: spec.services.type, spec: {services: {type: ExternalName}}}
 - {case: a distribution that is none, field: spec.services.trafficDistribution, spec: {services: {trafficDistribution: Far}}}
 - {case: a Service annotation of ours, field: spec.services.annotations, spec: {services: {annotations: {redisreplicaset.io/applied: x}}}}
+- {case: a label of ours on one Service, field: spec.services.master.labels, spec: {services: {master: {labels: {redisreplicaset.io/set: x}}}}}
+- {case: an annotation of ours on one Service, field: spec.services.allNodes.annotations, spec: {services: {allNodes: {annotations: {redisreplicaset.io/applied: x}}}}}
+- {case: a node port for an internal master, field: spec.services.nodePort, spec: {services: {type: NodePort, nodePort: 30379, master: {type: ClusterIP}}}}
+- {case: an announced host with only the replicas exposed, field: spec.services.announcedHost, spec: {services: {announcedHost: a.example, replicas: {type: NodePort}}}}
+- {case: source ranges that every Service overrides, field: spec.services.loadBalancerSourceRanges, spec: {services: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8], master: {type: ClusterIP}, replicas: {type: NodePort}}}}
+- {case: an alias that is no Service name, field: spec.services.masterAliases, spec: {services: {masterAliases: [1.redis]}}}
+- {case: an alias that is the name of another Service, field: spec.services.masterAliases, spec: {services: {masterAliases: [cache-ro]}}}
+- {case: five aliases, field: spec.services.masterAliases, spec: {services: {masterAliases: [a, b, c, d, e]}}}
+- {case: an inherited label of ours, field: spec.inheritedMetadata.labels, spec: {inheritedMetadata: {labels: {app.kubernetes.io/managed-by: me}}}}
+- {case: an inherited label that is none, field: spec.inheritedMetadata.labels, spec: {inheritedMetadata: {labels: {team: two words}}}}
+- {case: a PVC annotation of ours, field: spec.pvcMetadata.annotations, spec: {pvcMetadata: {annotations: {redisreplicaset.io/set-id: x}}}}
+- {case: nopass among the rules of the default user, field: spec.auth.defaultUser.rules, spec: {auth: {defaultUser: {rules: "+get nopass"}}}}
 - {case: a namespace that is none, field: spec.networkPolicy.clientNamespaces, spec: {networkPolicy: {clientNamespaces: [a.b]}}}
 - {case: a client label that is none, field: spec.networkPolicy.clientPodLabels, spec: {networkPolicy: {clientPodLabels: {app: two words}}}}
 - {case: a range without a length, field: spec.networkPolicy.clientCidrs, spec: {networkPolicy: {clientCidrs: [10.0.0.0]}}}

@@ -110,3 +110,8 @@
   spec: {nodeFailure: {replacePodAfterSeconds: 0, replaceVolumeAfterSeconds: 0, rebalance: false}}
 - case: a spread over racks
   spec: {topologySpreadConstraints: [{topologyKey: example.com/rack, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}
+- {case: only the master exposed, spec: {services: {nodePort: 30379, announcedHost: a.example, master: {type: NodePort, labels: {a: b}}}}}
+- {case: only the Service over all nodes exposed, spec: {services: {announcedHost: a.example, loadBalancerSourceRanges: [10.0.0.0/8], allNodes: {type: LoadBalancer}}}}
+- {case: aliases and the Service over all nodes, spec: {services: {masterAliases: [redis-master, redis], allNodes: {}}}}
+- {case: metadata for all objects and for PVCs, spec: {inheritedMetadata: {labels: {team: shop}, annotations: {a/b: c d}}, pvcMetadata: {labels: {backup: daily}}}}
+- {case: a restricted default user without a password, spec: {auth: {defaultUser: {passwordless: true, rules: "~* +@read"}}}}

@@ -40,6 +40,9 @@ final class AuthRules {
         if (auth.users().size() > Bounds.USERS) {
             problem("spec.auth.users", "at most " + Bounds.USERS, auth.users().size());
         }
+        if (auth.defaultUser() != null && auth.defaultUser().rules() != null) {
+            aclRules("spec.auth.defaultUser.rules", auth.defaultUser().rules());
+        }
         for (int i = 0; i < auth.users().size(); i++) {
             user("spec.auth.users[" + i + "]", auth.users().get(i));
         }
@@ -53,14 +56,18 @@ final class AuthRules {
         } else if (!names.add(user.name())) {
             problem(field, "each name once", user.name() + " again");
         }
-        if (!fits(user.rules(), Bounds.USER_RULES_CHARS, AuthSpec.User.RULES_REGEX)) {
-            // The rules are not repeated: a password may stand among them.
-            problem(field + ".rules", "rules about keys, channels and commands, one blank apart", "other words");
-        }
+        aclRules(field + ".rules", user.rules());
         if (user.secretRef() == null) {
             problem(field + ".secretRef", "the Secret of the password", "nothing");
         } else {
             secret(field + ".secretRef", user.secretRef());
+        }
+    }
+
+    private void aclRules(String field, @Nullable String rules) {
+        if (!fits(rules, Bounds.USER_RULES_CHARS, AuthSpec.User.RULES_REGEX)) {
+            // The rules are not repeated: a password may stand among them.
+            problem(field, "rules about keys, channels and commands, one blank apart", "other words");
         }
     }
 

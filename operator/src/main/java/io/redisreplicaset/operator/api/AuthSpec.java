@@ -32,7 +32,10 @@ public record AuthSpec(
 
         @JsonPropertyDescription("ACL users besides `default`. A change is applied without a restart.")
         @Size(max = Bounds.USERS)
-        List<User> users) {
+        List<User> users,
+
+        @JsonPropertyDescription("The user `default`. A change is applied without a restart.") @Nullable
+        DefaultUser defaultUser) {
 
     /// What a spec without `auth` means.
     public static final AuthSpec UNSAID = new AuthSpec(null, null, List.of());
@@ -43,9 +46,29 @@ public record AuthSpec(
         users = Absent.orEmpty(users);
     }
 
+    /// With a user `default` that needs its password and has all permissions.
+    public AuthSpec(@Nullable SecretRef secretRef, @Nullable Integer rotationGraceSeconds, List<User> users) {
+        this(secretRef, rotationGraceSeconds, users, null);
+    }
+
     public Duration rotationGrace() {
         return Duration.ofSeconds(rotationGraceSeconds == null ? USUAL_GRACE_SECONDS : rotationGraceSeconds);
     }
+
+    /// `spec.auth.defaultUser`.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record DefaultUser(
+            @JsonPropertyDescription("Keys, channels and commands as ACL SETUSER takes them, for example"
+                    + " `~* &* +@all -@admin`. No passwords. Default: `~* &* +@all`.")
+            @Size(min = 1, max = Bounds.USER_RULES_CHARS)
+            @Pattern(User.RULES_REGEX)
+            @Nullable
+            String rules,
+
+            @JsonPropertyDescription("When true every client that can reach the set is the user `default`, without a"
+                    + " password. All other users still need theirs. Default: false.")
+            @Nullable
+            Boolean passwordless) {}
 
     /// One entry of `spec.auth.users`.
     @ValidationRule(

@@ -28,6 +28,8 @@ public final class Bounds {
     public static final int LIST_ENTRIES = 16;
     public static final int NAMESPACE_CHARS = 63;
     public static final int CIDR_CHARS = 43;
+    public static final int SERVICE_NAME_CHARS = 63;
+    public static final int MASTER_ALIASES = 4;
     public static final int IP_FAMILIES = 2;
     public static final int MAX_PORT = 65_535;
 

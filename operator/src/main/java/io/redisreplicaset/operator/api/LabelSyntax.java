@@ -17,6 +17,14 @@ final class LabelSyntax {
     /// True for a key `k` that a user may set on a pod, in CEL.
     static final String USER_KEY_CEL = "k.matches('" + KEY_REGEX + "') && !k.matches('" + OWNED_REGEX + "')";
 
+    /// True where a user may set all of `self.labels`, in CEL.
+    static final String USER_LABELS_CEL = "!has(self.labels) || self.labels.all(k, " + USER_KEY_CEL
+            + " && self.labels[k].matches('" + VALUE_REGEX + "'))";
+
+    /// True where a user may set all of `self.annotations`, in CEL.
+    static final String USER_ANNOTATIONS_CEL =
+            "!has(self.annotations) || self.annotations.all(k, " + USER_KEY_CEL + ")";
+
     /// True for a key `k` that a Kubernetes node can carry, in CEL.
     static final String KEY_CEL = "k.matches('" + KEY_REGEX + "')";
 

@@ -201,7 +201,7 @@ public record RedisReplicaSetSpec(
         @JsonPropertyDescription("The pace of a rolling update.") @Default("{}")
         UpdateSpec update,
 
-        @JsonPropertyDescription("The Services of clients, <set> and <set>-ro.") @Default("{}")
+        @JsonPropertyDescription("The Services of clients.") @Default("{}")
         ServicesSpec services,
 
         @JsonPropertyDescription("Who may connect to the nodes.") @Default("{}")
@@ -223,6 +223,17 @@ public record RedisReplicaSetSpec(
         @Size(max = Bounds.LIST_ENTRIES)
         List<TopologySpreadConstraint> topologySpreadConstraints,
 
+        @JsonPropertyDescription(
+                "Labels and annotations of every object that the operator creates for the set. A change"
+                        + " is applied without a restart.")
+        @Nullable
+        MetadataSpec inheritedMetadata,
+
+        @JsonPropertyDescription(
+                "Labels and annotations of the PVCs, existing ones too. They override inheritedMetadata.")
+        @Nullable
+        MetadataSpec pvcMetadata,
+
         @JsonIgnore List<Problem> unreadable) {
 
     public RedisReplicaSetSpec {
@@ -235,7 +246,7 @@ public record RedisReplicaSetSpec(
         unreadable = Absent.orEmpty(unreadable);
     }
 
-    /// A spec with the defaults of `nodeFailure` and `topologySpreadConstraints`.
+    /// A spec with the defaults of `nodeFailure` and the fields that follow it.
     public RedisReplicaSetSpec(
             int replicas,
             @Nullable String image,
@@ -295,6 +306,8 @@ public record RedisReplicaSetSpec(
                 podTemplate,
                 defaults().nodeFailure(),
                 List.of(),
+                null,
+                null,
                 unreadable);
     }
 
@@ -317,6 +330,13 @@ public record RedisReplicaSetSpec(
     public int isolationTimeoutMillis() {
         Integer written = failover.isolationTimeoutMillis();
         return written == null ? failover.detectionTimeoutMillis() : written;
+    }
+
+    /// Whether clients may be the user `default` without a password.
+    public boolean allowsPasswordless() {
+        return auth != null
+                && auth.defaultUser() != null
+                && Boolean.TRUE.equals(auth.defaultUser().passwordless());
     }
 
     /// The Secret that the user named for the password, if any.

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// `spec.services`.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
-        value = "!has(self.annotations) || self.annotations.all(k, " + LabelSyntax.USER_KEY_CEL + ")",
+        value = LabelSyntax.USER_ANNOTATIONS_CEL,
         fieldPath = ".annotations",
         message = "every key has the syntax of an annotation's, and none belongs to the operator")
 @ValidationRule(
@@ -23,24 +23,32 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".ipFamilies",
         message = "two families differ, and need a dual-stack ipFamilyPolicy")
 @ValidationRule(
-        value = "!has(self.loadBalancerSourceRanges) || (self.type == 'LoadBalancer'"
+        value = "!has(self.loadBalancerSourceRanges) || ('LoadBalancer' in [" + ServicesSpec.MASTER_TYPE_CEL + ", "
+                + ServicesSpec.REPLICAS_TYPE_CEL + ", " + ServicesSpec.ALL_NODES_TYPE_CEL + "]"
                 + " && self.loadBalancerSourceRanges.all(n, n.matches('" + NameSyntax.CIDR_REGEX + "')))",
         fieldPath = ".loadBalancerSourceRanges",
         message = "needs type LoadBalancer, and every entry is a range such as 10.0.0.0/8")
 @ValidationRule(
-        value = "!has(self.nodePort) || self.type != 'ClusterIP'",
+        value = "!has(self.nodePort) || " + ServicesSpec.MASTER_TYPE_CEL + " != 'ClusterIP'",
         fieldPath = ".nodePort",
         message = "needs type NodePort or LoadBalancer")
 @ValidationRule(
-        value = "!has(self.announcedHost) || (self.type != 'ClusterIP' && self.announcedHost.matches('"
+        value = "!has(self.announcedHost) || ((" + ServicesSpec.MASTER_TYPE_CEL + " != 'ClusterIP' || "
+                + ServicesSpec.ALL_NODES_TYPE_CEL + " != 'ClusterIP') && self.announcedHost.matches('"
                 + NameSyntax.ADDRESS_REGEX + "'))",
         fieldPath = ".announcedHost",
         message = "needs type NodePort or LoadBalancer, and is a DNS name in lower case or an IP address")
+@ValidationRule(
+        value = "!has(self.masterAliases) || self.masterAliases.all(n, n.matches('" + ServicesSpec.ALIAS_REGEX
+                + "') && !n.matches('" + ServicesSpec.RESERVED_ALIAS_REGEX + "'))",
+        fieldPath = ".masterAliases",
+        message = "each is a DNS label that starts with a letter, and does not end in -ro, -all, -nodes or -sentinel")
 public record ServicesSpec(
-        @JsonPropertyDescription("Type of both Services.") @Default("ClusterIP")
+        @JsonPropertyDescription("Type of each client Service that sets none of its own.") @Default("ClusterIP")
         ServiceType type,
 
-        @JsonPropertyDescription("Annotations of both Services, such as those that a load balancer reads.")
+        @JsonPropertyDescription(
+                "Annotations of <set>, <set>-ro and <set>-all, such as those that a load balancer reads.")
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.ANNOTATION_VALUE_CHARS) String> annotations,
 
@@ -64,8 +72,7 @@ public record ServicesSpec(
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.CIDR_CHARS) String> loadBalancerSourceRanges,
 
-        @JsonPropertyDescription(
-                "The port on the hosts that leads to the master. Default: one that the cluster chooses.")
+        @JsonPropertyDescription("The node port of <set>. Default: one that the cluster chooses.")
         @Min(1)
         @Max(Bounds.MAX_PORT)
         @Nullable
@@ -75,11 +82,76 @@ public record ServicesSpec(
                 + " <set>-connection. Default: the address that the load balancer was given.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
-        String announcedHost) {
+        String announcedHost,
+
+        @JsonPropertyDescription("Settings of <set> alone, the Service of the master.") @Nullable
+        ServiceTemplate master,
+
+        @JsonPropertyDescription("Settings of <set>-ro alone, the Service of the replicas.") @Nullable
+        ServiceTemplate replicas,
+
+        @JsonPropertyDescription(
+                "Creates <set>-all; {} is enough. It selects all data nodes, and each of them proxies to"
+                        + " the master: for load balancers that register targets slowly, and for kubectl port-forward.")
+        @Nullable
+        ServiceTemplate allNodes,
+
+        @JsonPropertyDescription("Names of your own for the master's Service. Each is a ClusterIP Service with the"
+                + " endpoint of <set>, which remains.")
+        @Size(max = Bounds.MASTER_ALIASES)
+        List<@Size(max = Bounds.SERVICE_NAME_CHARS) String> masterAliases) {
+
+    static final String ALIAS_REGEX = "^[a-z]([-a-z0-9]*[a-z0-9])?$";
+
+    /// The names of the other Services of this set, or of any set.
+    static final String RESERVED_ALIAS_REGEX = "^.*-(ro|all|nodes|sentinel)$";
+
+    static final String MASTER_TYPE_CEL = "(has(self.master) && has(self.master.type) ? self.master.type : self.type)";
+    static final String REPLICAS_TYPE_CEL =
+            "(has(self.replicas) && has(self.replicas.type) ? self.replicas.type : self.type)";
+    static final String ALL_NODES_TYPE_CEL =
+            "(!has(self.allNodes) ? 'ClusterIP' : has(self.allNodes.type) ? self.allNodes.type : self.type)";
 
     public ServicesSpec {
         annotations = Absent.orEmpty(annotations);
         ipFamilies = Absent.orEmpty(ipFamilies);
         loadBalancerSourceRanges = Absent.orEmpty(loadBalancerSourceRanges);
+        masterAliases = Absent.orEmpty(masterAliases);
+    }
+
+    /// Services without settings of their own, and without `<set>-all` and aliases.
+    public ServicesSpec(
+            ServiceType type,
+            Map<String, String> annotations,
+            @Nullable TrafficDistribution trafficDistribution,
+            @Nullable IpFamilyPolicy ipFamilyPolicy,
+            List<IpFamily> ipFamilies,
+            List<String> loadBalancerSourceRanges,
+            @Nullable Integer nodePort,
+            @Nullable String announcedHost) {
+        this(
+                type,
+                annotations,
+                trafficDistribution,
+                ipFamilyPolicy,
+                ipFamilies,
+                loadBalancerSourceRanges,
+                nodePort,
+                announcedHost,
+                null,
+                null,
+                null,
+                List.of());
+    }
+
+    /// The type of the Service with these settings.
+    public ServiceType typeOf(@Nullable ServiceTemplate service) {
+        return service == null || service.type() == null ? type : service.type();
+    }
+
+    /// The type of the Service that external clients write through: that of `<set>`, or that of `<set>-all` if only
+    /// that one is exposed.
+    public ServiceType externalType() {
+        return allNodes != null && typeOf(master) == ServiceType.CLUSTER_IP ? typeOf(allNodes) : typeOf(master);
     }
 }

@@ -134,6 +134,8 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
                 d.podTemplate(),
                 d.nodeFailure(),
                 d.topologySpreadConstraints(),
+                d.inheritedMetadata(),
+                d.pvcMetadata(),
                 List.of(problem));
     }
 

@@ -45,7 +45,7 @@ public final class SpecRules {
         rules.resources(spec.resources());
         rules.scheduling(spec);
         new BackupRules(rules).check(spec, old);
-        rules.podMetadata(spec);
+        new MetadataRules(rules).check(spec);
         new UpkeepRules(rules).check(spec);
         new PlacementRules(rules).check(spec);
         new SourceRules(rules).check(spec.source());
@@ -173,22 +173,6 @@ public final class SpecRules {
                     "at most " + Bounds.TOLERATIONS,
                     String.valueOf(spec.tolerations().size()));
         }
-    }
-
-    private void podMetadata(RedisReplicaSetSpec spec) {
-        entries("spec.podLabels", spec.podLabels(), Bounds.LABEL_ENTRIES);
-        spec.podLabels().forEach((key, value) -> {
-            if (!LabelSyntax.isUserKey(key) || !LabelSyntax.isValue(value)) {
-                problem(entry("spec.podLabels", key), "a label whose key the operator does not own", key + "=" + value);
-            }
-        });
-        entries("spec.podAnnotations", spec.podAnnotations(), Bounds.LABEL_ENTRIES);
-        spec.podAnnotations().forEach((key, value) -> {
-            if (!LabelSyntax.isUserKey(key)) {
-                problem(entry("spec.podAnnotations", key), "an annotation whose key the operator does not own", key);
-            }
-            length(entry("spec.podAnnotations", key), value.isEmpty() ? null : value, Bounds.ANNOTATION_VALUE_CHARS);
-        });
     }
 
     private void changes(RedisReplicaSetSpec spec, RedisReplicaSetSpec old) {

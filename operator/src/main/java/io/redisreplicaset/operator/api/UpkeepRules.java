@@ -21,7 +21,7 @@ final class UpkeepRules {
         ofVolumes(spec, "fromVolumeSnapshot", spec.persistence().fromVolumeSnapshot());
         hibernation(spec);
         update(spec.update());
-        services(spec.services());
+        aliases(spec.services().masterAliases());
         families(spec.services());
         exposure(spec.services());
         ingress(spec.networkPolicy());
@@ -82,15 +82,17 @@ final class UpkeepRules {
         }
     }
 
-    private void services(ServicesSpec services) {
-        rules.entries("spec.services.annotations", services.annotations(), Bounds.LABEL_ENTRIES);
-        services.annotations().forEach((key, value) -> {
-            String field = SpecRules.entry("spec.services.annotations", key);
-            if (!LabelSyntax.isUserKey(key)) {
-                rules.problem(field, "an annotation whose key the operator does not own", key);
+    private void aliases(List<String> aliases) {
+        String field = "spec.services.masterAliases";
+        if (aliases.size() > Bounds.MASTER_ALIASES) {
+            rules.problem(field, "at most " + Bounds.MASTER_ALIASES + " entries", String.valueOf(aliases.size()));
+        }
+        for (String alias : aliases) {
+            text(field, alias, Syntax.SERVICE);
+            if (alias.matches(ServicesSpec.RESERVED_ALIAS_REGEX)) {
+                rules.problem(field, "a name that does not end in -ro, -all, -nodes or -sentinel", "'" + alias + "'");
             }
-            rules.length(field, value.isEmpty() ? null : value, Bounds.ANNOTATION_VALUE_CHARS);
-        });
+        }
     }
 
     private void families(ServicesSpec services) {
@@ -106,18 +108,22 @@ final class UpkeepRules {
     }
 
     private void exposure(ServicesSpec services) {
-        String type = "type " + services.type().word();
+        ServiceType ofMaster = services.typeOf(services.master());
+        String type = "type " + ofMaster.word();
+        boolean hasLoadBalancer = ofMaster == ServiceType.LOAD_BALANCER
+                || services.typeOf(services.replicas()) == ServiceType.LOAD_BALANCER
+                || (services.allNodes() != null && services.typeOf(services.allNodes()) == ServiceType.LOAD_BALANCER);
         list("spec.services.loadBalancerSourceRanges", services.loadBalancerSourceRanges(), Syntax.CIDR);
-        if (!services.loadBalancerSourceRanges().isEmpty() && services.type() != ServiceType.LOAD_BALANCER) {
+        if (!services.loadBalancerSourceRanges().isEmpty() && !hasLoadBalancer) {
             rules.problem("spec.services.loadBalancerSourceRanges", "nothing, or type LoadBalancer", type);
         }
         text("spec.services.announcedHost", services.announcedHost(), Syntax.ADDRESS);
-        if (services.announcedHost() != null && services.type() == ServiceType.CLUSTER_IP) {
+        if (services.announcedHost() != null && services.externalType() == ServiceType.CLUSTER_IP) {
             rules.problem("spec.services.announcedHost", "nothing, or type NodePort or LoadBalancer", type);
         }
         if (services.nodePort() != null) {
             rules.range("spec.services.nodePort", services.nodePort(), 1, Bounds.MAX_PORT);
-            if (services.type() == ServiceType.CLUSTER_IP) {
+            if (ofMaster == ServiceType.CLUSTER_IP) {
                 rules.problem("spec.services.nodePort", "nothing, or type NodePort or LoadBalancer", type);
             }
         }
@@ -186,6 +192,8 @@ final class UpkeepRules {
     private record Syntax(String regex, int maxChars, String wanted) {
         static final Syntax NAMESPACE =
                 new Syntax(NameSyntax.NAMESPACE_REGEX, Bounds.NAMESPACE_CHARS, "the name of a namespace");
+        static final Syntax SERVICE = new Syntax(
+                ServicesSpec.ALIAS_REGEX, Bounds.SERVICE_NAME_CHARS, "a DNS label that starts with a letter");
         static final Syntax OBJECT =
                 new Syntax(NameSyntax.OBJECT_REGEX, Bounds.OBJECT_NAME_CHARS, "a DNS name in lower case");
         static final Syntax HOST =

@@ -30,6 +30,8 @@
 /// | [TopologyType], [ZoneSpread] | who replicates from whom; how nodes are spread over zones |
 /// | [UpdateSpec], [MasterUpdate] | `spec.update`; whether the master's turn waits for a person |
 /// | [ServicesSpec], [ServiceType], [TrafficDistribution] | `spec.services` and its words |
+/// | [ServiceTemplate] | the settings of one Service in `spec.services` |
+/// | [MetadataSpec], `MetadataRules` | `spec.inheritedMetadata`, `spec.pvcMetadata`; the rules of all user labels |
 /// | [IngressSpec], [DisruptionBudgetSpec] | `spec.networkPolicy`, `spec.podDisruptionBudget` |
 /// | [PodOverrides], [AutoGrowSpec] | `spec.podTemplate`, `spec.persistence.autoGrow` |
 /// | [NodeFailureSpec], `PlacementRules` | `spec.nodeFailure`; its rules, and those of the spread constraints |
