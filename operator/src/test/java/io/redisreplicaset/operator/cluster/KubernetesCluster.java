@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -77,11 +78,18 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         return running().operator();
     }
 
-    /// The worker nodes, which are put back as they were after the class. Skips the test on any other cluster.
-    Workers workers() throws IOException, InterruptedException {
+    /// The kubeconfig of the development cluster. Skips the test on any other cluster.
+    public Path requireDevelopmentCluster() {
+        Path kubeconfig = running().cluster().kubeconfig();
         Assumptions.assumeTrue(
-                DevelopmentCluster.owns(running().cluster().kubeconfig()),
+                DevelopmentCluster.owns(kubeconfig),
                 "only the development cluster has nodes that a test may power off");
+        return kubeconfig;
+    }
+
+    /// The development cluster's worker nodes, which are put back as they were after the class.
+    Workers workers() throws IOException, InterruptedException {
+        requireDevelopmentCluster();
         if (workers == null) {
             workers = new Workers(client());
         }
