@@ -2250,6 +2250,21 @@ spec:
           status:
             description: What the operator knows and remembers.
             properties:
+              acceptedSpec:
+                description: The last valid spec. The operator continues with it while the spec is invalid.
+                properties:
+                  generation:
+                    description: The generation of that spec.
+                    format: int64
+                    type: integer
+                  json:
+                    description: "The spec, as JSON."
+                    maxLength: 262144
+                    type: string
+                required:
+                - generation
+                - json
+                type: object
               conditions:
                 description: What holds and what does not.
                 items:

@@ -94,6 +94,15 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
         return RedisReplicaSetStatus.empty();
     }
 
+    /// A copy with the spec of another generation.
+    public RedisReplicaSet withSpec(RedisReplicaSetSpec other, long generation) {
+        RedisReplicaSet copy = new RedisReplicaSet();
+        copy.setMetadata(getMetadata().edit().withGeneration(generation).build());
+        copy.setSpec(other);
+        copy.setStatus(getStatus());
+        return copy;
+    }
+
     /// The annotation names the set's UID: a copy of the object is not restoring, and goes on with its own volumes.
     public boolean restoresVolumeSnapshot() {
         Map<String, String> annotations = getMetadata().getAnnotations();

@@ -127,7 +127,11 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("The requests that the pods get while spec.resources is empty. They are chosen once,"
                 + " when a set is created without resources and without data.")
         @Nullable
-        ResourcesSpec defaultResources) {
+        ResourcesSpec defaultResources,
+
+        @JsonPropertyDescription("The last valid spec. The operator continues with it while the spec is invalid.")
+        @Nullable
+        AcceptedSpecStatus acceptedSpec) {
 
     /// Twice the largest set: those that are leaving are listed as well.
     static final int MAX_NODES = 2 * Bounds.MAX_REPLICAS;
@@ -202,6 +206,7 @@ public record RedisReplicaSetStatus(
                 source,
                 nodes,
                 conditions,
+                null,
                 null);
     }
 

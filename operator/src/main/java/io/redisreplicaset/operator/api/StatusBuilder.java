@@ -32,6 +32,7 @@ public final class StatusBuilder {
     private @Nullable TlsStatus tls;
     private @Nullable SourceStatus source;
     private @Nullable ResourcesSpec defaultResources;
+    private @Nullable AcceptedSpecStatus acceptedSpec;
     private int updatedReplicas;
     private List<DataNodeStatus> nodes = List.of();
     private List<SetCondition> conditions = List.of();
@@ -65,6 +66,7 @@ public final class StatusBuilder {
         tls = from.tls();
         source = from.source();
         defaultResources = from.defaultResources();
+        acceptedSpec = from.acceptedSpec();
         updatedReplicas = from.updatedReplicas();
         nodes = from.nodes();
         conditions = from.conditions();
@@ -185,6 +187,11 @@ public final class StatusBuilder {
         return this;
     }
 
+    public StatusBuilder acceptedSpec(@Nullable AcceptedSpecStatus value) {
+        acceptedSpec = value;
+        return this;
+    }
+
     public StatusBuilder source(@Nullable SourceStatus value) {
         source = value;
         return this;
@@ -256,6 +263,7 @@ public final class StatusBuilder {
                 source,
                 nodes,
                 conditions,
-                defaultResources);
+                defaultResources,
+                acceptedSpec);
     }
 }

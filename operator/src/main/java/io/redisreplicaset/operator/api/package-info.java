@@ -48,6 +48,7 @@
 /// | [FailoverKind], [FailoverStage] | what it is for; how far it has come |
 /// | [LastFailoverStatus], [LastDataLossStatus] | the last change of master; the last time that data were lost |
 /// | [VoterGroupStatus], [VoterStatus] | who votes; one vote |
+/// | [AcceptedSpecStatus] | the last valid spec, for an operator that starts while the spec is invalid |
 /// | [StatusBuilder] | changes some fields of a status by name |
 /// | [Problem] | one thing that is wrong with what a user wrote |
 /// | `JacksonProblem` | what Jackson could not read, in a user's words |

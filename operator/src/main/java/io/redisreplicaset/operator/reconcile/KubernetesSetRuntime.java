@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.AcceptedSpecStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
@@ -125,13 +126,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     ///
     /// @return the set as it is wanted now
     RedisReplicaSet keepSpec(RedisReplicaSet refused, SpecRefusal why) {
-        RedisReplicaSet kept = new RedisReplicaSet();
-        kept.setMetadata(refused.getMetadata()
-                .edit()
-                .withGeneration(wanted.getMetadata().getGeneration())
-                .build());
-        kept.setSpec(wanted.getSpec());
-        kept.setStatus(refused.getStatus());
+        RedisReplicaSet kept =
+                refused.withSpec(wanted.getSpec(), wanted.getMetadata().getGeneration());
         wanted = kept;
         refusal = Optional.of(why);
         return kept;
@@ -395,6 +391,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     public void report(ClusterView view, FailoverStep step) {
         RedisReplicaSet judged = wanted;
         RedisReplicaSet annotated = stored;
+        AcceptedSpecStatus accepted = AcceptedSpecStatus.of(judged).orElse(null);
         reachability.reconcile(judged, view, step.phase());
         placement.reconcile(judged, view, step.phase());
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
@@ -406,6 +403,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                             Labels.selectorText(reference.name()))
                     .toBuilder()
                     .condition(Objects.requireNonNull(configured, "changes are advanced first"))
+                    .acceptedSpec(accepted)
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
             status = tls.describe(judged, volumes.see(judged, view, status));

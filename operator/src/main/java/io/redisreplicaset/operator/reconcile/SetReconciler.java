@@ -141,6 +141,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         try {
             Parts here = Objects.requireNonNull(parts, "the event sources are prepared first");
             WatchedSet watched = sets.of(set, fresh -> watch(fresh, here));
+            watched.recallAccepted(set);
             if (hasBegun(set)) {
                 watched.guard().arm();
             }
@@ -274,7 +275,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return set.getStatus().epoch() > 0;
     }
 
-    /// A set that runs goes on by the spec that this process accepted last, so that its master is still replaced. Its
+    /// A set that runs goes on by the last valid spec, so that its master is still replaced. Its
     /// schedule of backups waits: a backup is taken by the spec as it is stored.
     private Duration refuse(WatchedSet watched, RedisReplicaSet set, SpecRefusal refusal, Parts here)
             throws InterruptedException {

@@ -130,6 +130,15 @@ final class WatchedSet implements AutoCloseable {
         return lastAccepted;
     }
 
+    /// Takes the last valid spec from the status, if another process has accepted a later one than this process.
+    void recallAccepted(RedisReplicaSet set) {
+        long known = lastAccepted == null ? 0 : runtime.wanted().getMetadata().getGeneration();
+        Optional.ofNullable(set.getStatus().acceptedSpec())
+                .filter(stored -> stored.generation() > known)
+                .flatMap(stored -> stored.applyTo(set))
+                .ifPresent(this::accept);
+    }
+
     /// Whether the last reconcile as the leader had another spec.
     boolean isNewToLeader(RedisReplicaSetSpec spec) {
         boolean isNew = !spec.equals(lastLed);

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.api.SetCondition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,9 @@ final class InvalidSpecIT {
     private final KubernetesClient client = SERVER.client();
 
     @Test
-    void a_running_set_goes_on_by_its_last_valid_spec(@TempDir Path disks) throws IOException {
+    void a_running_set_goes_on_by_its_last_valid_spec_also_after_an_operator_restart(@TempDir Path disks)
+            throws IOException {
+        OperatorProcess restarted = null;
         try (OperatedNamespace here = OperatedNamespace.open(client, "invalid", disks)) {
             OperatedSet set = here.set();
             set.create("{replicas: 3}");
@@ -45,6 +48,11 @@ final class InvalidSpecIT {
             here.failOver();
             set.annotate("switchover-to", first);
             await().atMost(PATIENCE).until(() -> first.equals(set.status().master()));
+            await().atMost(PATIENCE).until(() -> set.status().readyReplicas() == 3);
+
+            here.operator().close();
+            restarted = OperatedNamespace.startOperator(client, "invalid", UnaryOperator.identity());
+            here.failOver();
 
             assertThat(set.status().phase()).isEqualTo(Phase.INVALID);
             assertThat(set.status().phaseReason()).isEqualTo(refused.message());
@@ -58,6 +66,9 @@ final class InvalidSpecIT {
             assertThat(accepted(set).status()).isEqualTo(ConditionStatus.TRUE);
             assertThat(here.podUids()).isEqualTo(pods);
         } finally {
+            if (restarted != null) {
+                restarted.close();
+            }
             CommittedCrd.apply(client, CommittedCrd.read());
         }
     }

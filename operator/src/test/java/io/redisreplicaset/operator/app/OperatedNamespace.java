@@ -35,6 +35,15 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
                         .endMetadata()
                         .build())
                 .create();
+        return new OperatedNamespace(
+                new OperatedSet(client, name),
+                new FakeKubelet(client, name, RealNode.PROGRAM, disks),
+                startOperator(client, name, as));
+    }
+
+    /// Another operator process for the namespace, which knows only what the API server has.
+    static OperatorProcess startOperator(KubernetesClient client, String name, UnaryOperator<ConfigBuilder> as)
+            throws IOException {
         KubernetesClient own = new KubernetesClientBuilder()
                 .withConfig(
                         as.apply(new ConfigBuilder(client.getConfiguration())).build())
@@ -43,8 +52,7 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
         OperatorProcess operator = new OperatorProcess(
                 new OperatorSettings(Set.of(name), "node:1", "operator:1", false, "lease", name, 0), own, name);
         operator.start();
-        return new OperatedNamespace(
-                new OperatedSet(client, name), new FakeKubelet(client, name, RealNode.PROGRAM, disks), operator);
+        return operator;
     }
 
     static OperatedNamespace open(KubernetesClient client, String name, Path disks) throws IOException {

@@ -1,0 +1,51 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.Optional;
+
+/// `status.acceptedSpec`: the last valid spec. An operator that starts while the spec is invalid continues with it.
+///
+/// It is JSON text, so that the CRD does not repeat the spec's schema and apply its rules to the status.
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record AcceptedSpecStatus(
+        @JsonPropertyDescription("The generation of that spec.") @Required
+        long generation,
+
+        @JsonPropertyDescription("The spec, as JSON.") @Required @Size(max = MAX_CHARS)
+        String json) {
+
+    /// etcd stores no object above 1.5 MiB, and the set holds its spec up to three times.
+    static final int MAX_CHARS = 262_144;
+
+    /// Sorted keys give every operator process the same text, so a set at rest causes no write.
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
+
+    /// The set's present spec; empty if it is too large to store.
+    public static Optional<AcceptedSpecStatus> of(RedisReplicaSet set) {
+        try {
+            return Optional.of(JSON.writeValueAsString(set.getSpec()))
+                    .filter(json -> json.length() <= MAX_CHARS)
+                    .map(json -> new AcceptedSpecStatus(set.getMetadata().getGeneration(), json));
+        } catch (JsonProcessingException failed) {
+            throw new IllegalStateException("a valid spec can be written as JSON", failed);
+        }
+    }
+
+    /// The set with this spec and generation; empty if this release cannot read the spec or rejects it.
+    public Optional<RedisReplicaSet> applyTo(RedisReplicaSet set) {
+        try {
+            return Optional.of(set.withSpec(JSON.readValue(json, RedisReplicaSetSpec.class), generation))
+                    .filter(earlier -> SpecRules.problems(earlier, null).isEmpty());
+        } catch (JsonProcessingException unreadable) {
+            return Optional.empty();
+        }
+    }
+}
