@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
+import io.redisreplicaset.operator.desired.BackupJobs;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +39,7 @@ public sealed interface JobOutcome {
                 pods.stream().map(Pod::getStatus).filter(Objects::nonNull).toList();
         List<ContainerState> states = statuses.stream()
                 .flatMap(status -> status.getContainerStatuses().stream())
+                .filter(container -> BackupJobs.CONTAINER.equals(container.getName()))
                 .map(ContainerStatus::getState)
                 .filter(Objects::nonNull)
                 .toList();
@@ -45,8 +48,31 @@ public sealed interface JobOutcome {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(JobOutcome::ofEnd)
+                .or(() -> ofFailedInitContainer(statuses))
                 .or(() -> ofEnded(job))
-                .orElseGet(() -> new UnderWay(obstacle(statuses, states)));
+                .orElseGet(() -> new UnderWay(pods.isEmpty() ? missingPod(job) : obstacle(statuses, states)));
+    }
+
+    /// Only in a failed pod: a native sidecar is an init container too, and is restarted when it exits.
+    private static Optional<JobOutcome> ofFailedInitContainer(List<PodStatus> statuses) {
+        return statuses.stream()
+                .filter(status -> "Failed".equals(status.getPhase()))
+                .flatMap(status -> status.getInitContainerStatuses().stream())
+                .flatMap(container -> Optional.ofNullable(container.getState())
+                        .map(ContainerState::getTerminated)
+                        .filter(end -> end.getExitCode() != 0)
+                        .<JobOutcome>map(end -> new Failed(
+                                "its init container " + container.getName() + " exited with code " + end.getExitCode()))
+                        .stream())
+                .findFirst();
+    }
+
+    /// The Job controller writes `startTime` after its first attempt to create the pod.
+    private static Optional<String> missingPod(Job job) {
+        return Optional.ofNullable(job.getStatus())
+                .map(JobStatus::getStartTime)
+                .map(_ -> "the Job has no pod. Its ServiceAccount may be missing, or a quota or policy may reject it."
+                        + " Run: kubectl describe job " + job.getMetadata().getName());
     }
 
     private static JobOutcome ofEnd(ContainerStateTerminated end) {

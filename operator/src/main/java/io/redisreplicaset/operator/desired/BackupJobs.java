@@ -30,6 +30,9 @@ public final class BackupJobs {
     /// On a pod: the name of its Job.
     public static final String JOB_LABEL = RedisReplicaSet.GROUP + "/job";
 
+    /// The container whose exit is the Job's result. Admission webhooks may add others.
+    public static final String CONTAINER = TransferContainer.NAME;
+
     /// Time to read a log. It is also the pause before a removal that failed is tried again.
     private static final int KEPT_SECONDS = 3_600;
 
