@@ -35,7 +35,7 @@
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <s3-client.version>0.1.24</s3-client.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <micrometer.version>1.17.2</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -56,6 +56,8 @@
     <!-- Filled in by JaCoCo; empty where its agent is switched off. -->
     <jacoco.agent/>
     <test.reports>${project.build.directory}/test-reports</test.reports>
+    <!-- Tests name their own servers. This keeps the defaults of the AWS SDK on loopback too. -->
+    <test.aws.endpoint>http://127.0.0.1:1</test.aws.endpoint>
   </properties>
 
   <dependencyManagement>
@@ -224,6 +226,12 @@
             <argLine>${jacoco.agent} ${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <AWS_ENDPOINT_URL_S3>${test.aws.endpoint}</AWS_ENDPOINT_URL_S3>
+              <AWS_ENDPOINT_URL_STS>${test.aws.endpoint}</AWS_ENDPOINT_URL_STS>
+              <AWS_CONTAINER_SERVICE_ENDPOINT>${test.aws.endpoint}</AWS_CONTAINER_SERVICE_ENDPOINT>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -234,6 +242,12 @@
             <argLine>${test.jvm.options} -Drrs.test.fork=${surefire.forkNumber}</argLine>
             <reportsDirectory>${test.reports}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <AWS_ENDPOINT_URL_S3>${test.aws.endpoint}</AWS_ENDPOINT_URL_S3>
+              <AWS_ENDPOINT_URL_STS>${test.aws.endpoint}</AWS_ENDPOINT_URL_STS>
+              <AWS_CONTAINER_SERVICE_ENDPOINT>${test.aws.endpoint}</AWS_CONTAINER_SERVICE_ENDPOINT>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

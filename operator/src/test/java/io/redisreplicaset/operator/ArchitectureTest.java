@@ -198,7 +198,7 @@ final class ArchitectureTest {
                 .resideOutsideOfPackage(ROOT + ".transfer")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("com.github.davidmoten..")
+                .resideInAPackage("software.amazon.awssdk..")
                 .check(OURS);
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Assumptions;
 @NullMarked
 public record Minio(Process process, String endpoint, Path folder) implements AutoCloseable {
     public static final String BUCKET = "backups";
+    public static final String KMS_KEY = "backup-key";
     public static final Map<String, String> KEYS =
             Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "the-secret-key");
 
@@ -47,6 +49,10 @@ public record Minio(Process process, String endpoint, Path folder) implements Au
                         "off",
                         "MINIO_UPDATE",
                         "off",
+                        "MINIO_DOMAIN",
+                        "localhost",
+                        "MINIO_KMS_SECRET_KEY",
+                        KMS_KEY + ":" + Base64.getEncoder().encodeToString(new byte[32]),
                         "HOME",
                         folder.toString()));
         String scheme = Files.exists(folder.resolve("certs/public.crt")) ? "https" : "http";

@@ -1,56 +1,79 @@
 package io.redisreplicaset.operator.transfer;
 
-import com.github.davidmoten.aws.lw.client.Client;
-import com.github.davidmoten.aws.lw.client.HttpMethod;
-import com.github.davidmoten.aws.lw.client.MaxAttemptsExceededException;
-import com.github.davidmoten.aws.lw.client.Request;
-import com.github.davidmoten.aws.lw.client.Response;
-import com.github.davidmoten.aws.lw.client.ResponseInputStream;
-import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
-import com.github.davidmoten.aws.lw.client.xml.builder.Xml;
-import io.redisreplicaset.operator.failure.PlainReason;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// A store in a bucket. One part is in memory at a time. Each request is signed with the SHA-256 of its body, which the
-/// server checks.
-record S3Store(Client client, String bucket) implements Store {
+/// A store in a bucket. One part is in memory at a time, so the SDK can send it again. Each body has a Content-MD5,
+/// which the server verifies and Object Lock requires.
+record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption) implements Store {
     /// S3 takes 10,000 parts, which makes 78 GiB; a node holds 48.
     static final int PART_BYTES = 8 * 1024 * 1024;
 
-    private static final int MOST_REPLY_BYTES = 1024 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
+
+    static Store open(S3Settings settings) throws IOException {
+        return open(new AwsClients(settings, AwsClients.Limits.DEFAULT));
+    }
+
+    static S3Store open(AwsClients clients) throws IOException {
+        S3Settings settings = clients.settings();
+        return new S3Store(clients.s3(S3Credentials.of(clients)), settings.bucket(), settings.encryption());
+    }
 
     @Override
     public void write(String path, InputStream content, long bytes) throws IOException {
         if (bytes <= PART_BYTES) {
-            send(path, withBody(request(HttpMethod.PUT, path), part(content, 0, bytes)));
+            byte[] body = part(content, 0, bytes);
+            call(
+                    path,
+                    () -> client.putObject(
+                            put -> put.bucket(bucket)
+                                    .key(path)
+                                    .contentMD5(md5(body))
+                                    .serverSideEncryption(encryption.algorithm())
+                                    .ssekmsKeyId(encryption.kmsKeyId()),
+                            RequestBody.fromBytes(body)));
             return;
         }
-        Request begin = withBody(request(HttpMethod.POST, path).query("uploads"), new byte[0]);
-        String upload = xml(path, send(path, begin)).content("UploadId");
+        String upload = call(
+                        path,
+                        () -> client.createMultipartUpload(create -> create.bucket(bucket)
+                                .key(path)
+                                .contentType("application/octet-stream")
+                                .serverSideEncryption(encryption.algorithm())
+                                .ssekmsKeyId(encryption.kmsKeyId())))
+                .uploadId();
         try {
-            byte[] parts = sendParts(path, upload, content, bytes).getBytes(StandardCharsets.UTF_8);
-            Response end = send(
-                    path,
-                    request(HttpMethod.POST, path)
-                            .query("uploadId", upload)
-                            .header("Content-Type", "application/xml")
-                            .requestBody(parts));
-            // S3 says 200 before it has joined the parts, and tells of a failure in the body.
-            if (xml(path, end).name().equals("Error")) {
-                throw refusal(path, end.statusCode(), end.content());
+            List<CompletedPart> parts = new ArrayList<>();
+            for (long sent = 0; sent < bytes; sent += PART_BYTES) {
+                parts.add(sendPart(path, upload, parts.size() + 1, part(content, sent, bytes)));
             }
+            call(
+                    path,
+                    () -> client.completeMultipartUpload(complete -> complete.bucket(bucket)
+                            .key(path)
+                            .uploadId(upload)
+                            .multipartUpload(all -> all.parts(parts))));
         } catch (IOException failed) {
             try {
                 abort(path, upload);
@@ -61,21 +84,21 @@ record S3Store(Client client, String bucket) implements Store {
         }
     }
 
-    /// @return the list that completes the upload
-    private String sendParts(String path, String upload, InputStream content, long bytes) throws IOException {
-        Xml list = Xml.create("CompleteMultipartUpload").attribute("xmlns", "http://s3.amazonaws.com/doc/2006-03-01/");
-        for (long sent = 0; sent < bytes; sent += PART_BYTES) {
-            String number = String.valueOf(sent / PART_BYTES + 1);
-            Request put =
-                    request(HttpMethod.PUT, path).query("partNumber", number).query("uploadId", upload);
-            String tag = send(path, withBody(put, part(content, sent, bytes)))
-                    .firstHeader("ETag")
-                    .orElseThrow(() -> new IOException(locate(path) + ": part " + number + " got no ETag"));
-            Xml part = list.element("Part");
-            part.element("PartNumber").content(number);
-            part.element("ETag").content(tag);
+    private CompletedPart sendPart(String path, String upload, int number, byte[] body) throws IOException {
+        String tag = call(
+                        path,
+                        () -> client.uploadPart(
+                                part -> part.bucket(bucket)
+                                        .key(path)
+                                        .uploadId(upload)
+                                        .partNumber(number)
+                                        .contentMD5(md5(body)),
+                                RequestBody.fromBytes(body)))
+                .eTag();
+        if (tag == null) {
+            throw new IOException(locate(path) + ": part " + number + " got no ETag");
         }
-        return list.toString();
+        return CompletedPart.builder().partNumber(number).eTag(tag).build();
     }
 
     private static byte[] part(InputStream content, long from, long bytes) throws IOException {
@@ -87,104 +110,71 @@ record S3Store(Client client, String bucket) implements Store {
         return part;
     }
 
-    /// A bucket with Object Lock takes no body without its MD5.
-    private static Request withBody(Request request, byte[] body) {
-        String md5 = Base64.getEncoder().encodeToString(Archive.digest("MD5").digest(body));
-        return request.header("Content-Type", "application/octet-stream")
-                .header("Content-MD5", md5)
-                .requestBody(body);
+    private static String md5(byte[] body) {
+        return Base64.getEncoder().encodeToString(Archive.digest("MD5").digest(body));
     }
 
     @Override
     public Optional<InputStream> read(String path) throws IOException {
-        ResponseInputStream in = call(path, request(HttpMethod.GET, path));
-        if (in.statusCode() == HttpURLConnection.HTTP_OK) {
-            return Optional.of(in);
-        }
-        try (in) {
-            byte[] body = in.readNBytes(MOST_REPLY_BYTES);
-            if (field(body, "Code").equals("NoSuchKey")) {
-                return Optional.empty();
-            }
-            throw refusal(path, in.statusCode(), body);
+        try {
+            ResponseInputStream<GetObjectResponse> object =
+                    client.getObject(get -> get.bucket(bucket).key(path));
+            return Optional.of(new FilterInputStream(object) {
+                // The SDK's close() would first download the rest of the object.
+                @Override
+                public void close() {
+                    object.abort();
+                }
+            });
+        } catch (NoSuchKeyException _) {
+            return Optional.empty();
+        } catch (SdkException | UncheckedIOException failed) {
+            throw failure(path, failed);
         }
     }
 
     @Override
     public void remove(String path) throws IOException {
-        delete(path, request(HttpMethod.DELETE, path));
-        // In this order: the library signs a name without a value rightly only where it is the last.
-        Request open = client.path(bucket).query("prefix", path).query("uploads");
-        for (XmlElement upload : xml(path, send(path, open)).childrenWithName("Upload")) {
-            if (upload.content("Key").equals(path)) {
-                abort(path, upload.content("UploadId"));
+        delete(path, () -> client.deleteObject(delete -> delete.bucket(bucket).key(path)));
+        List<MultipartUpload> uploads = call(
+                        path,
+                        () -> client.listMultipartUploads(
+                                list -> list.bucket(bucket).prefix(path)))
+                .uploads();
+        for (MultipartUpload upload : uploads) {
+            if (path.equals(upload.key())) {
+                abort(path, upload.uploadId());
             }
         }
     }
 
     private void abort(String path, String upload) throws IOException {
-        delete(path, request(HttpMethod.DELETE, path).query("uploadId", upload));
+        delete(
+                path,
+                () -> client.abortMultipartUpload(
+                        abort -> abort.bucket(bucket).key(path).uploadId(upload)));
     }
 
-    private void delete(String path, Request request) throws IOException {
-        Response response = response(path, request);
-        if (!response.isOk() && response.statusCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-            throw refusal(path, response.statusCode(), response.content());
-        }
-    }
-
-    private Request request(HttpMethod method, String path) {
-        // The library would escape a slash within a segment, which not every server undoes.
-        return client.path((bucket + "/" + path).split("/", -1)).method(method);
-    }
-
-    private Response send(String path, Request request) throws IOException {
-        Response response = response(path, request);
-        if (!response.isOk()) {
-            throw refusal(path, response.statusCode(), response.content());
-        }
-        return response;
-    }
-
-    private Response response(String path, Request request) throws IOException {
-        try (ResponseInputStream in = call(path, request)) {
-            return new Response(in.headers(), in.readNBytes(MOST_REPLY_BYTES), in.statusCode());
-        }
-    }
-
-    private ResponseInputStream call(String path, Request request) throws IOException {
+    private void delete(String path, Runnable request) throws IOException {
         try {
-            return request.responseInputStream();
-        } catch (UncheckedIOException | MaxAttemptsExceededException failed) {
-            Throwable reason = Objects.requireNonNullElse(failed.getCause(), failed);
-            throw new IOException(locate(path) + ": " + PlainReason.of(reason), failed);
+            request.run();
+        } catch (SdkException | UncheckedIOException failed) {
+            if (!(failed instanceof S3Exception refused && refused.statusCode() == HttpURLConnection.HTTP_NOT_FOUND)) {
+                throw failure(path, failed);
+            }
         }
     }
 
-    private XmlElement xml(String path, Response response) throws IOException {
+    private <T> T call(String path, Supplier<T> request) throws IOException {
         try {
-            return XmlElement.parse(response.contentUtf8());
-        } catch (XmlParseException other) {
-            throw new IOException(locate(path) + ": the server answers with something that is not S3's XML", other);
+            return request.get();
+        } catch (SdkException | UncheckedIOException failed) {
+            throw failure(path, failed);
         }
     }
 
-    /// Code and message alone: the rest of the body repeats the request, with its token.
-    private IOException refusal(String path, int status, byte[] body) {
-        String words = status + " " + field(body, "Code") + " " + field(body, "Message");
-        return new IOException(locate(path) + ": the server says " + words.strip());
-    }
-
-    /// Empty where the body is no error of S3, such as a proxy's page.
-    private static String field(byte[] body, String name) {
-        try {
-            return XmlElement.parse(new String(body, StandardCharsets.UTF_8)).childrenWithName(name).stream()
-                    .map(XmlElement::content)
-                    .findFirst()
-                    .orElse("");
-        } catch (XmlParseException _) {
-            return "";
-        }
+    private IOException failure(String path, RuntimeException failed) {
+        return new IOException(locate(path) + ": " + AwsFailure.reason(failed), failed);
     }
 
     private String locate(String path) {

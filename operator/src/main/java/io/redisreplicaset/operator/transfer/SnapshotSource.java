@@ -32,10 +32,10 @@ record SnapshotSource(Address node, Address master, Optional<SSLContext> tls, Li
     /// @throws IOException also where the node is replaced, or loses its link, before the last byte
     Receipt saveTo(Archive archive, String path) throws IOException, InterruptedException {
         Position wanted;
-        try (NodeConnection connection = open(master)) {
+        try (NodeConnection connection = FirstConnection.DEFAULT.open(() -> open(master))) {
             wanted = positionOfMaster(connection);
         }
-        try (NodeConnection connection = open(node)) {
+        try (NodeConnection connection = FirstConnection.DEFAULT.open(() -> open(node))) {
             awaitPosition(connection, wanted);
             if (connection.call(REPLY, List.of("REPLCONF", "rdb-only", "1")) instanceof RespReply.Failure(String why)) {
                 throw new ProtocolException(node.host() + " sends no snapshot: " + why);

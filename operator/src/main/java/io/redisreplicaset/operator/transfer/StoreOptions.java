@@ -1,7 +1,9 @@
 package io.redisreplicaset.operator.transfer;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -14,7 +16,7 @@ final class StoreOptions {
     private @Nullable String bucket;
 
     @Option(names = "--endpoint", paramLabel = "URL", description = "Default: Amazon's for the region.")
-    private @Nullable String endpoint;
+    private @Nullable URI endpoint;
 
     @Option(names = "--region", paramLabel = "NAME", description = "Default: us-east-1.")
     private String region = "us-east-1";
@@ -23,17 +25,50 @@ final class StoreOptions {
             names = "--keys",
             paramLabel = "FOLDER",
             description =
-                    "Has the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have AWS_SESSION_TOKEN and ca.crt.")
+                    "Has the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have AWS_SESSION_TOKEN, ca.crt,"
+                            + " PROXY_USERNAME and PROXY_PASSWORD.")
     private @Nullable Path keys;
+
+    @Option(
+            names = "--pod-identity",
+            description = "Uses the role from IRSA or EKS Pod Identity instead of access keys.")
+    private boolean podIdentity;
+
+    @Option(names = "--sts-endpoint", paramLabel = "URL", description = "For IRSA. Default: Amazon's for the region.")
+    private @Nullable URI stsEndpoint;
+
+    @Option(names = "--virtual-hosted", description = "Puts the bucket into the host name instead of the path.")
+    private boolean virtualHosted;
+
+    @Option(names = "--proxy", paramLabel = "URL", description = "An HTTP proxy for S3 and STS.")
+    private @Nullable URI proxy;
+
+    @Option(
+            names = "--sse",
+            paramLabel = "ALGORITHM",
+            description = "Server-side encryption, such as AES256 or aws:kms.")
+    private @Nullable String sse;
+
+    @Option(names = "--sse-kms-key-id", paramLabel = "KEY", description = "The key for aws:kms.")
+    private @Nullable String kmsKeyId;
 
     Archive open() throws IOException {
         if (folder != null && bucket == null) {
             return new Archive(new FolderStore(folder.toAbsolutePath().normalize()));
         }
-        if (folder != null || bucket == null || keys == null) {
-            throw new IOException("a store is either --folder, or --bucket with --keys");
+        if (folder != null || bucket == null || (keys == null && !podIdentity)) {
+            throw new IOException("a store is either --folder, or --bucket with --keys or --pod-identity");
         }
-        String server = endpoint == null ? "https://s3." + region + ".amazonaws.com" : endpoint;
-        return new Archive(new S3Store(S3Access.client(server, region, keys), bucket));
+        return new Archive(S3Store.open(new S3Settings(
+                bucket,
+                region,
+                Optional.ofNullable(endpoint),
+                virtualHosted,
+                Optional.ofNullable(proxy),
+                Optional.ofNullable(keys),
+                podIdentity
+                        ? new S3Settings.Login.PodIdentity(Optional.ofNullable(stsEndpoint))
+                        : new S3Settings.Login.Keys(),
+                new S3Settings.Encryption(sse, kmsKeyId))));
     }
 }

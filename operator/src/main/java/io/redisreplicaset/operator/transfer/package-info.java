@@ -13,8 +13,9 @@
 /// |---|---|
 /// | [TransferCommand], `StoreOptions` | the command line; which store it means |
 /// | `Store`, `S3Store`, `FolderStore` | where backups are kept; in a bucket; on a volume |
-/// | `S3Access` | keys and CA of a bucket, from the files of a Secret |
-/// | `TimedRequests` | gives a request up that a server does not take |
+/// | `S3Settings`, `S3Credentials` | how to reach a bucket; access keys or the pod's IAM role |
+/// | `AwsClients`, `AwsFailure` | the SDK's clients with proxy, CA and retries; its errors as one line |
+/// | `FirstConnection` | retries while a new pod has no network |
 /// | `SnapshotSource` | a node that is proved to be in sync, and its snapshot |
 /// | `Archive` | a snapshot with its checksum, into a store and out of it |
 /// | `Seeding` | puts a backup on a new node's disk |

@@ -13,44 +13,79 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class JobOutcomeTest {
-    private static final Job JOB = new JobBuilder().withNewMetadata().withName("nightly-1").endMetadata().build();
+    private static final Job JOB = new JobBuilder()
+            .withNewMetadata()
+            .withName("nightly-1")
+            .endMetadata()
+            .build();
 
     private static ContainerStatus ended(String name, int code, String message) {
-        return new ContainerStatusBuilder().withName(name).withNewState().withNewTerminated().withExitCode(code)
-                .withMessage(message).endTerminated().endState().build();
+        return new ContainerStatusBuilder()
+                .withName(name)
+                .withNewState()
+                .withNewTerminated()
+                .withExitCode(code)
+                .withMessage(message)
+                .endTerminated()
+                .endState()
+                .build();
     }
 
     private static JobOutcome outcome(ContainerStatus... containers) {
-        return JobOutcome.of(JOB, List.of(new PodBuilder().withNewStatus().withContainerStatuses(containers).endStatus().build()));
+        return JobOutcome.of(
+                JOB,
+                List.of(new PodBuilder()
+                        .withNewStatus()
+                        .withContainerStatuses(containers)
+                        .endStatus()
+                        .build()));
     }
 
     @Test
     void a_sidecars_success_does_not_hide_a_failed_transfer() {
-        assertThat(outcome(ended("istio-proxy", 0, ""), ended("transfer", 1, "cut"))).isEqualTo(new JobOutcome.Failed("cut"));
+        assertThat(outcome(ended("istio-proxy", 0, ""), ended("transfer", 1, "cut")))
+                .isEqualTo(new JobOutcome.Failed("cut"));
     }
 
     @Test
     void a_sidecars_failure_does_not_fail_a_good_transfer() {
-        assertThat(outcome(ended("istio-proxy", 137, ""), ended("transfer", 0, "done"))).isEqualTo(new JobOutcome.Succeeded("done"));
+        assertThat(outcome(ended("istio-proxy", 137, ""), ended("transfer", 0, "done")))
+                .isEqualTo(new JobOutcome.Succeeded("done"));
     }
 
     @Test
     void a_sidecars_exit_does_not_end_a_running_transfer() {
-        ContainerStatus running = new ContainerStatusBuilder().withName("transfer").withNewState().withNewRunning().endRunning().endState().build();
+        ContainerStatus running = new ContainerStatusBuilder()
+                .withName("transfer")
+                .withNewState()
+                .withNewRunning()
+                .endRunning()
+                .endState()
+                .build();
 
         assertThat(outcome(ended("istio-proxy", 0, ""), running)).isEqualTo(new JobOutcome.UnderWay(Optional.empty()));
     }
 
     @Test
     void an_injected_init_container_that_fails_is_named() {
-        Pod pod = new PodBuilder().withNewStatus().withPhase("Failed").withInitContainerStatuses(ended("istio-init", 2, "")).endStatus().build();
+        Pod pod = new PodBuilder()
+                .withNewStatus()
+                .withPhase("Failed")
+                .withInitContainerStatuses(ended("istio-init", 2, ""))
+                .endStatus()
+                .build();
 
-        assertThat(JobOutcome.of(JOB, List.of(pod))).isEqualTo(new JobOutcome.Failed("its init container istio-init exited with code 2"));
+        assertThat(JobOutcome.of(JOB, List.of(pod)))
+                .isEqualTo(new JobOutcome.Failed("its init container istio-init exited with code 2"));
     }
 
     @Test
     void a_started_job_without_a_pod_points_to_its_events() {
-        Job started = JOB.edit().withNewStatus().withStartTime(BackupSketch.CREATED.toString()).endStatus().build();
+        Job started = JOB.edit()
+                .withNewStatus()
+                .withStartTime(BackupSketch.CREATED.toString())
+                .endStatus()
+                .build();
 
         assertThat(JobOutcome.of(JOB, List.of())).isEqualTo(new JobOutcome.UnderWay(Optional.empty()));
         assertThat(JobOutcome.of(started, List.of())).asString().contains("kubectl describe job nightly-1");

@@ -3,30 +3,39 @@ package io.redisreplicaset.operator.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.davidmoten.aws.lw.client.Client;
 import io.redisreplicaset.operator.Minio;
 import io.redisreplicaset.operator.backup.Receipt;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /// Against a real S3 server, over TLS with a CA of its own.
 final class S3StoreIT {
-    private static final SSLSocketFactory USUAL_TRUST = HttpsURLConnection.getDefaultSSLSocketFactory();
+    private static final AwsClients.Limits SHORT_BACKOFF =
+            new AwsClients.Limits(Duration.ofMinutes(3), Duration.ofMillis(2));
+    private static final String ROLE = "arn:aws:iam::123456789012:role/backups";
 
     /// A whole part, and a bit.
     private static final byte[] SNAPSHOT = new byte[S3Store.PART_BYTES + 1_000];
@@ -40,7 +49,7 @@ final class S3StoreIT {
     static void start(@TempDir Path folder) throws IOException, InterruptedException {
         new Random(1).nextBytes(SNAPSHOT);
         String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=minio"
-                + " -addext subjectAltName=IP:127.0.0.1 -keyout private.key -out public.crt";
+                + " -addext subjectAltName=IP:127.0.0.1,DNS:backups.localhost -keyout private.key -out public.crt";
         Process openssl = new ProcessBuilder(command.split(" ", -1))
                 .directory(Files.createDirectory(folder.resolve("certs")).toFile())
                 .start();
@@ -50,7 +59,6 @@ final class S3StoreIT {
 
     @AfterAll
     static void stop() {
-        HttpsURLConnection.setDefaultSSLSocketFactory(USUAL_TRUST);
         Optional.ofNullable(server).ifPresent(Minio::close);
     }
 
@@ -58,26 +66,48 @@ final class S3StoreIT {
         return Objects.requireNonNull(server);
     }
 
-    private Client client(Map<String, String> keys) throws IOException {
+    /// Fills the Secret with these keys and the server's CA.
+    private void writeSecret(Map<String, String> keys) throws IOException {
         for (var key : keys.entrySet()) {
             Files.writeString(secret.resolve(key.getKey()), key.getValue() + "\n");
         }
         Files.writeString(
                 secret.resolve("ca.crt"), Files.readString(server().folder().resolve("certs/public.crt")));
-        return S3Access.client(server().endpoint(), "us-east-1", secret);
+    }
+
+    private AwsClients clients(
+            URI endpoint, boolean virtualHosted, Optional<URI> proxy, S3Settings.Encryption encryption) {
+        return new AwsClients(
+                new S3Settings(
+                        Minio.BUCKET,
+                        "us-east-1",
+                        Optional.of(endpoint),
+                        virtualHosted,
+                        proxy,
+                        Optional.of(secret),
+                        new S3Settings.Login.Keys(),
+                        encryption),
+                SHORT_BACKOFF);
+    }
+
+    private AwsClients clients(S3Settings.Encryption encryption) {
+        return clients(URI.create(server().endpoint()), false, Optional.empty(), encryption);
+    }
+
+    private S3Store store(Map<String, String> keys) throws IOException {
+        writeSecret(keys);
+        return S3Store.open(clients(S3Settings.Encryption.BUCKET_DEFAULT));
     }
 
     private Archive archive() throws IOException {
-        return new Archive(new S3Store(client(Minio.KEYS), Minio.BUCKET));
+        return new Archive(store(Minio.KEYS));
     }
 
     private int openUploads(String path) throws IOException {
-        return client(Minio.KEYS)
-                .path(Minio.BUCKET)
-                .query("prefix", path)
-                .query("uploads")
-                .responseAsXml()
-                .childrenWithName("Upload")
+        return store(Minio.KEYS)
+                .client()
+                .listMultipartUploads(list -> list.bucket(Minio.BUCKET).prefix(path))
+                .uploads()
                 .size();
     }
 
@@ -132,9 +162,10 @@ final class S3StoreIT {
 
     @Test
     void wrong_keys_and_a_wrong_bucket_are_told_in_the_servers_words_and_without_a_key() throws IOException {
-        Archive stranger = new Archive(new S3Store(
-                client(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")), Minio.BUCKET));
-        Archive elsewhere = new Archive(new S3Store(client(Minio.KEYS), "other"));
+        Archive stranger =
+                new Archive(store(Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "guessed")));
+        Archive elsewhere =
+                new Archive(new S3Store(store(Minio.KEYS).client(), "other", S3Settings.Encryption.BUCKET_DEFAULT));
 
         assertThatThrownBy(() -> stranger.requireFree("x"))
                 .hasMessageContaining("403 SignatureDoesNotMatch")
@@ -144,7 +175,175 @@ final class S3StoreIT {
 
     @Test
     void a_secret_without_a_key_is_told_by_the_keys_name() {
-        assertThatThrownBy(() -> client(Map.of("AWS_ACCESS_KEY_ID", "tester")))
+        assertThatThrownBy(() -> store(Map.of("AWS_ACCESS_KEY_ID", "tester")))
                 .hasMessageEndingWith("has no AWS_SECRET_ACCESS_KEY");
+    }
+
+    @Test
+    void a_server_with_a_private_ca_is_not_trusted_without_it() throws IOException {
+        writeSecret(Minio.KEYS);
+        Files.delete(secret.resolve("ca.crt"));
+
+        assertThatThrownBy(() -> S3Store.open(clients(S3Settings.Encryption.BUCKET_DEFAULT))
+                        .read("x"))
+                .hasMessageContainingAll("TLS: ", "certification path");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AES256,", "aws:kms," + Minio.KMS_KEY})
+    void a_backup_and_its_checksum_are_encrypted_on_the_server(String algorithm, @Nullable String key)
+            throws IOException {
+        writeSecret(Minio.KEYS);
+        S3Store store = S3Store.open(clients(new S3Settings.Encryption(algorithm, key)));
+        String path = "encrypted/" + algorithm.replace(':', '-');
+
+        Receipt saved = new Archive(store).save(path, new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
+
+        for (String object : List.of(path, path + ".sha256")) {
+            HeadObjectResponse head =
+                    store.client().headObject(get -> get.bucket(Minio.BUCKET).key(object));
+            assertThat(head.serverSideEncryptionAsString()).isEqualTo(algorithm);
+            assertThat(head.ssekmsKeyId()).isEqualTo(key == null ? null : "arn:aws:kms:" + key);
+        }
+        assertThat(archive().fetch(path, Optional.empty(), secret.resolve("fetched")))
+                .isEqualTo(saved);
+    }
+
+    @Test
+    void a_virtual_hosted_bucket_is_reached_through_a_proxy_with_a_login() throws IOException {
+        int port = URI.create(server().endpoint()).getPort();
+        writeSecret(Minio.KEYS);
+        writeSecret(Map.of("PROXY_USERNAME", "egress", "PROXY_PASSWORD", "p@ss:word"));
+        try (TunnelProxy proxy = new TunnelProxy("egress:p@ss:word", port)) {
+            Archive archive = new Archive(S3Store.open(clients(
+                    URI.create("https://localhost:" + port),
+                    true,
+                    Optional.of(proxy.endpoint()),
+                    S3Settings.Encryption.BUCKET_DEFAULT)));
+
+            Receipt saved = archive.save("proxied.rdb", new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length);
+
+            assertThat(archive.fetch("proxied.rdb", Optional.empty(), secret.resolve("fetched")))
+                    .isEqualTo(saved);
+            assertThat(server().objects()).contains("proxied.rdb");
+            assertThat(proxy.tunnels()).containsOnly("CONNECT backups.localhost:" + port + " HTTP/1.1");
+        }
+    }
+
+    @Test
+    void irsa_exchanges_the_pods_token_for_credentials(@TempDir Path data) throws Exception {
+        var session = session();
+        String response = """
+                <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                <AccessKeyId>%s</AccessKeyId><SecretAccessKey>%s</SecretAccessKey>
+                <SessionToken>%s</SessionToken><Expiration>%s</Expiration>
+                </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                """.formatted(
+                        session.accessKeyId(), session.secretAccessKey(), session.sessionToken(), session.expiration());
+        try (MockService sts = new MockService(_ -> new MockService.Response(200, response))) {
+            assertThat(restore("irsa.rdb", data, sts, irsa())).contains("irsa.rdb is restored");
+
+            assertThat(data.resolve(Seeding.SNAPSHOT)).hasBinaryContent(Arrays.copyOf(SNAPSHOT, 100));
+            assertThat(URLDecoder.decode(sts.requests().getFirst().body(), StandardCharsets.UTF_8))
+                    .contains("Action=AssumeRoleWithWebIdentity", "RoleArn=" + ROLE, "WebIdentityToken=pod-token");
+        }
+    }
+
+    @Test
+    void a_role_that_sts_refuses_is_reported_without_the_token(@TempDir Path data) throws Exception {
+        String response =
+                "<ErrorResponse><Error><Code>AccessDenied</Code><Message>Not trusted</Message></Error></ErrorResponse>";
+        try (MockService sts = new MockService(_ -> new MockService.Response(403, response))) {
+            assertThat(restore("refused.rdb", data, sts, irsa()))
+                    .contains("STS says 403 AccessDenied Not trusted")
+                    .doesNotContain("pod-token");
+        }
+    }
+
+    @Test
+    void eks_pod_identity_gets_credentials_from_the_agent(@TempDir Path data) throws Exception {
+        var session = session();
+        String response = """
+                {"AccessKeyId": "%s", "SecretAccessKey": "%s", "Token": "%s", "Expiration": "%s"}
+                """.formatted(
+                        session.accessKeyId(), session.secretAccessKey(), session.sessionToken(), session.expiration());
+        try (MockService agent = new MockService(_ -> new MockService.Response(200, response))) {
+            Map<String, String> variables = Map.of(
+                    "AWS_CONTAINER_CREDENTIALS_FULL_URI",
+                    agent.endpoint() + "/v1/credentials",
+                    "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
+                    tokenFile());
+
+            assertThat(restore("agent.rdb", data, agent, variables)).contains("agent.rdb is restored");
+
+            assertThat(agent.requests().getFirst().headers().getFirst("Authorization"))
+                    .isEqualTo("pod-token");
+        }
+    }
+
+    @Test
+    void a_pod_without_an_identity_says_so_and_uses_no_other_credentials(@TempDir Path data) throws Exception {
+        try (MockService unused = new MockService(_ -> new MockService.Response(404, ""))) {
+            assertThat(restore("anonymous.rdb", data, unused, Minio.KEYS)).contains("the pod has no AWS identity");
+
+            assertThat(unused.requests()).isEmpty();
+        }
+    }
+
+    /// Temporary credentials from MinIO's own STS, so that it verifies the session token.
+    private software.amazon.awssdk.services.sts.model.Credentials session() throws IOException {
+        writeSecret(Minio.KEYS);
+        AwsClients clients = clients(S3Settings.Encryption.BUCKET_DEFAULT);
+        AwsCredentialsProvider keys = S3Credentials.of(clients);
+        return clients.sts(clients.settings().endpoint())
+                .assumeRole(assume -> assume.roleArn(ROLE)
+                        .roleSessionName("test")
+                        .overrideConfiguration(request -> request.credentialsProvider(keys)))
+                .credentials();
+    }
+
+    private String tokenFile() throws IOException {
+        return Files.writeString(secret.resolve("token"), "pod-token").toString();
+    }
+
+    private Map<String, String> irsa() throws IOException {
+        return Map.of("AWS_ROLE_ARN", ROLE, "AWS_WEB_IDENTITY_TOKEN_FILE", tokenFile());
+    }
+
+    /// Saves a backup, and returns the output of a process that restores it with only these variables and no keys.
+    private String restore(String path, Path data, MockService tokens, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        archive().save(path, new ByteArrayInputStream(SNAPSHOT), 100);
+        for (String key : Minio.KEYS.keySet()) {
+            Files.delete(secret.resolve(key));
+        }
+        ProcessBuilder command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.redisreplicaset.operator.app.RrsMain",
+                        "transfer",
+                        "restore",
+                        "--bucket=" + Minio.BUCKET,
+                        "--endpoint=" + server().endpoint(),
+                        "--keys=" + secret,
+                        "--pod-identity",
+                        "--sts-endpoint=" + tokens.endpoint(),
+                        "--path=" + path,
+                        "--into=" + data)
+                .redirectErrorStream(true);
+        command.environment().clear();
+        command.environment().putAll(variables);
+        command.environment().put("AWS_EC2_METADATA_DISABLED", "true");
+        command.environment()
+                .put("AWS_EC2_METADATA_SERVICE_ENDPOINT", tokens.endpoint().toString());
+        command.environment()
+                .put("AWS_CONTAINER_SERVICE_ENDPOINT", tokens.endpoint().toString());
+        Process process = command.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(Files.exists(data.resolve(Seeding.SNAPSHOT)) ? 0 : 1);
+        return output;
     }
 }

@@ -1,0 +1,57 @@
+package io.redisreplicaset.operator.transfer;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Retries the first connection of a pod. A network policy or a mesh sidecar can take seconds to admit a new pod, and
+/// another attempt of the backup would be a new pod again.
+///
+/// @param nanoTime a monotonic clock
+record FirstConnection(LongSupplier nanoTime, Pause pause) {
+    static final FirstConnection DEFAULT = new FirstConnection(System::nanoTime, Thread::sleep);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    interface Pause {
+        void of(Duration duration) throws InterruptedException;
+    }
+
+    interface Attempt<T> {
+        T run() throws IOException;
+    }
+
+    /// @throws IOException the last network failure, or at once any other, such as a rejected login
+    <T> T open(Attempt<T> attempt) throws IOException {
+        long deadline = nanoTime.getAsLong() + TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return attempt.run();
+            } catch (IOException failed) {
+                if (!isNetworkFailure(failed) || nanoTime.getAsLong() - deadline >= 0) {
+                    throw failed;
+                }
+            }
+            try {
+                pause.of(INTERVAL);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while connecting");
+            }
+        }
+    }
+
+    private static boolean isNetworkFailure(@Nullable Throwable failure) {
+        return switch (failure) {
+            case null -> false;
+            case SocketException _, SocketTimeoutException _, UnknownHostException _, EOFException _ -> true;
+            default -> isNetworkFailure(failure.getCause());
+        };
+    }
+}

@@ -1,0 +1,75 @@
+package io.redisreplicaset.operator.transfer;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.SdkSystemSetting;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
+
+/// The credentials for a bucket. Unlike the SDK's default chain, this never falls back to another source, so a
+/// mistake cannot make a transfer run with the role of its Kubernetes node.
+final class S3Credentials {
+    private static final String SESSION_NAME = "rrs-transfer";
+
+    private S3Credentials() {}
+
+    static AwsCredentialsProvider of(AwsClients clients) throws IOException {
+        return switch (clients.settings().login()) {
+            case S3Settings.Login.Keys() -> StaticCredentialsProvider.create(keys(clients.settings()));
+            case S3Settings.Login.PodIdentity(Optional<URI> stsEndpoint) -> podIdentity(clients, stsEndpoint);
+        };
+    }
+
+    private static AwsCredentials keys(S3Settings settings) throws IOException {
+        String id = required(settings, "AWS_ACCESS_KEY_ID");
+        String key = required(settings, "AWS_SECRET_ACCESS_KEY");
+        return settings.secretLine("AWS_SESSION_TOKEN")
+                .<AwsCredentials>map(token -> AwsSessionCredentials.create(id, key, token))
+                .orElseGet(() -> AwsBasicCredentials.create(id, key));
+    }
+
+    private static String required(S3Settings settings, String key) throws IOException {
+        return settings.secretLine(key)
+                .orElseThrow(() -> new IOException("the Secret of s3.secretName is missing, or has no " + key));
+    }
+
+    /// EKS injects the variables of IRSA or of Pod Identity. Both providers renew credentials before they expire.
+    private static AwsCredentialsProvider podIdentity(AwsClients clients, Optional<URI> stsEndpoint)
+            throws IOException {
+        if (isSet(SdkSystemSetting.AWS_ROLE_ARN) && isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
+            return StsWebIdentityTokenFileCredentialsProvider.builder()
+                    .stsClient(clients.sts(stsEndpoint))
+                    .roleSessionName(SESSION_NAME)
+                    .build();
+        }
+        if (isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_FULL_URI)) {
+            return podIdentityAgent();
+        }
+        throw new IOException("the pod has no AWS identity. Give the ServiceAccount of s3.serviceAccountName the"
+                + " annotation eks.amazonaws.com/role-arn, or an EKS Pod Identity association. Only new pods get it");
+    }
+
+    /// The first request is made here, because the SDK's retries of the agent have no backoff.
+    private static AwsCredentialsProvider podIdentityAgent() throws IOException {
+        AwsCredentialsProvider agent = ContainerCredentialsProvider.builder().build();
+        FirstConnection.DEFAULT.open(() -> {
+            try {
+                return agent.resolveCredentials();
+            } catch (SdkException failed) {
+                throw new IOException("the EKS Pod Identity agent: " + AwsFailure.reason(failed), failed);
+            }
+        });
+        return agent;
+    }
+
+    private static boolean isSet(SdkSystemSetting setting) {
+        return setting.getStringValue().filter(value -> !value.isBlank()).isPresent();
+    }
+}

@@ -1,0 +1,53 @@
+package io.redisreplicaset.operator.transfer;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/// An HTTP server on loopback that records requests, for responses that a real server cannot be made to give.
+@NullMarked
+final class MockService implements AutoCloseable {
+    record Request(String method, URI uri, Headers headers, String body) {}
+
+    record Response(int status, String body) {}
+
+    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final List<Request> requests = new CopyOnWriteArrayList<>();
+
+    MockService(Function<Request, Response> handler) throws IOException {
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.ISO_8859_1);
+                Request request = new Request(
+                        exchange.getRequestMethod(), exchange.getRequestURI(), exchange.getRequestHeaders(), body);
+                requests.add(request);
+                Response response = handler.apply(request);
+                byte[] bytes = response.body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().add("ETag", "\"tag\"");
+                exchange.sendResponseHeaders(response.status(), bytes.length == 0 ? -1 : bytes.length);
+                exchange.getResponseBody().write(bytes);
+            }
+        });
+        server.start();
+    }
+
+    URI endpoint() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    List<Request> requests() {
+        return requests;
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

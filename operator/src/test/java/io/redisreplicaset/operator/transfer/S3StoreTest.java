@@ -1,0 +1,156 @@
+package io.redisreplicaset.operator.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The requests on the wire, and transient faults.
+final class S3StoreTest {
+    private static final byte[] TWO_PARTS = new byte[S3Store.PART_BYTES + 1];
+
+    @TempDir
+    private Path secret;
+
+    private Store store(URI endpoint, Duration requestTimeout) throws IOException {
+        Files.writeString(secret.resolve("AWS_ACCESS_KEY_ID"), "id");
+        Files.writeString(secret.resolve("AWS_SECRET_ACCESS_KEY"), "key");
+        S3Settings settings = new S3Settings(
+                "backups",
+                "us-east-1",
+                Optional.of(endpoint),
+                false,
+                Optional.empty(),
+                Optional.of(secret),
+                new S3Settings.Login.Keys(),
+                S3Settings.Encryption.BUCKET_DEFAULT);
+        return S3Store.open(new AwsClients(settings, new AwsClients.Limits(requestTimeout, Duration.ofMillis(2))));
+    }
+
+    private Store store(URI endpoint) throws IOException {
+        return store(endpoint, Duration.ofMinutes(3));
+    }
+
+    private static MockService.Response accept(MockService.Request request) {
+        if (!request.method().equals("POST")) {
+            return new MockService.Response(200, "");
+        }
+        return new MockService.Response(
+                200,
+                isCompletion(request)
+                        ? "<CompleteMultipartUploadResult><ETag>tag</ETag></CompleteMultipartUploadResult>"
+                        : "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>");
+    }
+
+    private static boolean isCompletion(MockService.Request request) {
+        return request.body().contains("CompleteMultipartUpload");
+    }
+
+    private static MockService.Response error(int status, String code) {
+        return new MockService.Response(
+                status, "<Error><Code>" + code + "</Code><Message>No.</Message><Token>t0ken</Token></Error>");
+    }
+
+    @Test
+    void requests_are_path_style_with_plain_bodies_and_no_checksum_but_md5() throws IOException {
+        try (MockService s3 = new MockService(S3StoreTest::accept)) {
+            Store store = store(URI.create("http://localhost:" + s3.endpoint().getPort() + "/"));
+
+            store.write("a/b.rdb", new ByteArrayInputStream(TWO_PARTS), TWO_PARTS.length);
+            store.write("a/b.rdb", new ByteArrayInputStream(TWO_PARTS), 5);
+            store.read("a/b.rdb").orElseThrow().close();
+
+            assertThat(s3.requests()).allSatisfy(request -> {
+                assertThat(request.uri().getRawPath()).isEqualTo("/backups/a/b.rdb");
+                assertThat(request.headers().keySet())
+                        .noneMatch(name ->
+                                name.matches("(?i).*(checksum|trailer|-encoding|encryption|expect|x-amz-te).*"));
+            });
+            assertThat(s3.requests())
+                    .filteredOn(request -> request.method().equals("PUT"))
+                    .allMatch(request -> request.headers().containsKey("Content-MD5"))
+                    .map(request -> request.body().length())
+                    .containsExactly(S3Store.PART_BYTES, 1, 5);
+        }
+    }
+
+    @Test
+    void an_error_inside_the_200_of_a_completion_repeats_the_completion_only() throws IOException {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        try (MockService s3 = new MockService(request ->
+                isCompletion(request) && !hasFailed.getAndSet(true) ? error(200, "InternalError") : accept(request))) {
+            store(s3.endpoint()).write("a.rdb", new ByteArrayInputStream(TWO_PARTS), TWO_PARTS.length);
+
+            assertThat(s3.requests())
+                    .map(MockService.Request::method)
+                    .containsExactly("POST", "PUT", "PUT", "POST", "POST");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, RequestTimeout", "408, Other", "429, Other", "500, InternalError", "502, Other", "503, SlowDown"})
+    void a_transient_error_is_retried_with_the_same_body(int status, String code) throws IOException {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        try (MockService s3 =
+                new MockService(request -> hasFailed.getAndSet(true) ? accept(request) : error(status, code))) {
+            store(s3.endpoint()).write("a.rdb", new ByteArrayInputStream(new byte[] {'a', 'b'}), 2);
+
+            assertThat(s3.requests()).map(MockService.Request::body).containsExactly("ab", "ab");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403, AccessDenied, 1", "503, SlowDown, " + AwsClients.MAX_ATTEMPTS})
+    void a_lasting_error_is_reported_by_its_code_and_message_only(int status, String code, int attempts)
+            throws IOException {
+        try (MockService s3 = new MockService(_ -> error(status, code))) {
+            assertThatThrownBy(() -> store(s3.endpoint()).read("a.rdb"))
+                    .hasMessage("s3://backups/a.rdb: the server says " + status + " " + code + " No.");
+
+            assertThat(s3.requests()).hasSize(attempts);
+        }
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_part_that_the_server_does_not_read_times_out() throws IOException {
+        try (ServerSocket stalled = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            Store store = store(URI.create("http://127.0.0.1:" + stalled.getLocalPort()), Duration.ofMillis(200));
+
+            assertThatThrownBy(() -> store.write("a.rdb", new ByteArrayInputStream(TWO_PARTS), S3Store.PART_BYTES))
+                    .hasMessageEndingWith("did not accept and answer a request in time");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://a..localhost", "http://127.0.0.1:99999"})
+    void an_invalid_endpoint_is_reported_by_its_field(URI endpoint) {
+        assertThatThrownBy(() -> store(endpoint))
+                .isInstanceOf(IOException.class)
+                .hasMessage("s3.endpoint: expected a URL with a valid host name and port, got " + endpoint);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "us-east-1, https://s3.us-east-1.amazonaws.com",
+        "eu-central-1, https://s3.eu-central-1.amazonaws.com",
+        "cn-north-1, https://s3.cn-north-1.amazonaws.com.cn"
+    })
+    void the_default_endpoint_is_regional(String region, String endpoint) {
+        assertThat(AwsClients.amazonEndpoint(region)).hasToString(endpoint);
+    }
+}
