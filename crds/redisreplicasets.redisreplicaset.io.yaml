@@ -738,6 +738,31 @@ spec:
               backup:
                 description: "Where backups go, when they are taken, and how many are kept."
                 properties:
+                  jobMetadata:
+                    description: Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: string
+                        description: Annotations to add.
+                        maxProperties: 32
+                        type: object
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                        description: Labels to add.
+                        maxProperties: 32
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .labels
+                      message: "every key and value has the syntax of a label, and no key belongs to the operator"
+                      rule: "!has(self.labels) || self.labels.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/') && self.labels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
+                    - fieldPath: .annotations
+                      message: "every key has the syntax of an annotation's, and none belongs to the operator"
+                      rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   keep:
                     description: "How many good backups of the schedule are kept; older ones are removed from the store. Those made on request are never removed. Default: 7."
                     format: int32
@@ -770,10 +795,20 @@ spec:
                             maxLength: 253
                             pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
                             type: string
+                          kmsKeyId:
+                            description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                            maxLength: 1024
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                            type: string
                           prefix:
                             description: "Folder in the bucket under which new backups are put, for example clusters/prod."
                             maxLength: 256
                             pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                            type: string
+                          proxy:
+                            description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                            maxLength: 253
+                            pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
                             type: string
                           region:
                             description: "The region that requests are signed for. Default: us-east-1."
@@ -781,14 +816,41 @@ spec:
                             pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
                             type: string
                           secretName:
-                            description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one."
+                            description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
                             maxLength: 253
                             pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                             type: string
+                          serverSideEncryption:
+                            description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                            maxLength: 63
+                            pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                            type: string
+                          serviceAccountName:
+                            description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                            type: string
+                          stsEndpoint:
+                            description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                            maxLength: 253
+                            pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                            type: string
+                          virtualHosted:
+                            description: "Puts the bucket into the host name instead of the path. Default: false."
+                            type: boolean
                         required:
                         - bucket
-                        - secretName
                         type: object
+                        x-kubernetes-validations:
+                        - fieldPath: .secretName
+                          message: is required unless serviceAccountName is set
+                          rule: has(self.secretName) || has(self.serviceAccountName)
+                        - fieldPath: .stsEndpoint
+                          message: needs serviceAccountName
+                          rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                        - fieldPath: .kmsKeyId
+                          message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                          rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                     type: object
                     x-kubernetes-validations:
                     - message: has either s3 or claimName
@@ -844,10 +906,20 @@ spec:
                                 maxLength: 253
                                 pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
                                 type: string
+                              kmsKeyId:
+                                description: "ID, ARN or alias of the KMS key. Default: the AWS managed key of S3."
+                                maxLength: 1024
+                                pattern: "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$"
+                                type: string
                               prefix:
                                 description: "Folder in the bucket under which new backups are put, for example clusters/prod."
                                 maxLength: 256
                                 pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*$"
+                                type: string
+                              proxy:
+                                description: "An HTTP proxy for S3 and STS, as http://host:port. Its login is PROXY_USERNAME and PROXY_PASSWORD in the Secret."
+                                maxLength: 253
+                                pattern: "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$"
                                 type: string
                               region:
                                 description: "The region that requests are signed for. Default: us-east-1."
@@ -855,14 +927,41 @@ spec:
                                 pattern: "^[A-Za-z0-9_][-A-Za-z0-9_.]*$"
                                 type: string
                               secretName:
-                                description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one."
+                                description: "A Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. It may have AWS_SESSION_TOKEN, and ca.crt for a server whose CA is not a public one. With serviceAccountName it is optional, and its access keys are ignored."
                                 maxLength: 253
                                 pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
                                 type: string
+                              serverSideEncryption:
+                                description: "Server-side encryption of new backups: AES256, aws:kms or aws:kms:dsse. Default: the bucket's setting."
+                                maxLength: 63
+                                pattern: ^(AES256|aws:kms|aws:kms:dsse)$
+                                type: string
+                              serviceAccountName:
+                                description: "A ServiceAccount of the same namespace whose IAM role, from IRSA or EKS Pod Identity, is used instead of access keys. Backup Jobs and the first pod of a restored set run as it."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"
+                                type: string
+                              stsEndpoint:
+                                description: "Scheme, host and port of the token service for IRSA. Default: Amazon's regional STS."
+                                maxLength: 253
+                                pattern: "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$"
+                                type: string
+                              virtualHosted:
+                                description: "Puts the bucket into the host name instead of the path. Default: false."
+                                type: boolean
                             required:
                             - bucket
-                            - secretName
                             type: object
+                            x-kubernetes-validations:
+                            - fieldPath: .secretName
+                              message: is required unless serviceAccountName is set
+                              rule: has(self.secretName) || has(self.serviceAccountName)
+                            - fieldPath: .stsEndpoint
+                              message: needs serviceAccountName
+                              rule: '!has(self.stsEndpoint) || has(self.serviceAccountName)'
+                            - fieldPath: .kmsKeyId
+                              message: needs serverSideEncryption aws:kms or aws:kms:dsse
+                              rule: '!has(self.kmsKeyId) || (has(self.serverSideEncryption) && self.serverSideEncryption.startsWith(''aws:kms''))'
                         type: object
                         x-kubernetes-validations:
                         - message: has either s3 or claimName

@@ -6,6 +6,12 @@
 - {case: a schedule with seconds, field: spec.backup.schedule, spec: {backup: {schedule: "0 0 3 * * *", store: {claimName: c}}}}
 - {case: a bucket without keys, field: spec.backup.store.s3.secretName, spec: {backup: {store: {s3: {bucket: b}}}}}
 - {case: a password in the endpoint, field: spec.backup.store.s3.endpoint, spec: {backup: {store: {s3: {bucket: b, secretName: k, endpoint: "https://me:secret@s3"}}}}}
+- {case: a password in the proxy, field: spec.backup.store.s3.proxy, spec: {backup: {store: {s3: {bucket: b, secretName: k, proxy: "http://me:secret@proxy:3128"}}}}}
+- {case: a token service without a ServiceAccount, field: spec.backup.store.s3.stsEndpoint, spec: {backup: {store: {s3: {bucket: b, secretName: k, stsEndpoint: "https://sts"}}}}}
+- {case: an invalid ServiceAccount for backups, field: spec.backup.store.s3.serviceAccountName, spec: {backup: {store: {s3: {bucket: b, secretName: k, serviceAccountName: Backups}}}}}
+- {case: an unknown encryption, field: spec.backup.store.s3.serverSideEncryption, spec: {backup: {store: {s3: {bucket: b, secretName: k, serverSideEncryption: rot13}}}}}
+- {case: a KMS key without KMS, field: spec.backup.store.s3.kmsKeyId, spec: {backup: {store: {s3: {bucket: b, secretName: k, serverSideEncryption: AES256, kmsKeyId: k}}}}}
+- {case: a Job label of the operator, field: spec.backup.jobMetadata.labels, spec: {backup: {store: {claimName: c}, jobMetadata: {labels: {redisreplicaset.io/set: x}}}}}
 - {case: two beginnings, field: spec.bootstrap, spec: {bootstrap: {fromBackup: {name: b}}, persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: s}}}
 - {case: a restore of nothing, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {}}}}
 - {case: a restore of two things, field: spec.bootstrap.fromBackup, spec: {bootstrap: {fromBackup: {name: b, path: a.rdb}}}}

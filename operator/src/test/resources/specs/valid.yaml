@@ -3,6 +3,13 @@
   spec: {}
 - case: backups to a bucket
   spec: {backup: {schedule: "*/30 1-5 * * MON,FRI", keep: 1, store: {s3: {bucket: b.1, prefix: a/b, endpoint: "http://minio.s3:9000", secretName: k}}}}
+- case: backups with an IAM role, a proxy, encryption and Job metadata
+  spec:
+    backup:
+      jobMetadata: {labels: {sidecar.istio.io/inject: "false"}, annotations: {linkerd.io/inject: disabled}}
+      store:
+        s3: {bucket: b, serviceAccountName: backups, stsEndpoint: "https://sts", virtualHosted: true, proxy: "http://proxy:3128",
+             serverSideEncryption: "aws:kms", kmsKeyId: "arn:aws:kms:eu-central-1:123456789012:alias/backups"}
 - case: an hour that there is not, which the condition BackedUp tells of
   spec: {backup: {schedule: "0 25 * * *", store: {claimName: backups}}}
 - case: a restore by a path

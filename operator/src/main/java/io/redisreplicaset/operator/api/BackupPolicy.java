@@ -35,10 +35,19 @@ public record BackupPolicy(
         @Min(BackupRules.MIN_TIMEOUT_SECONDS)
         @Max(BackupRules.MAX_TIMEOUT_SECONDS)
         @Nullable
-        Integer timeoutSeconds) {
+        Integer timeoutSeconds,
+
+        @JsonPropertyDescription("Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.")
+        @Nullable
+        MetadataSpec jobMetadata) {
 
     private static final int DEFAULT_KEEP = 7;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
+
+    /// A policy without `jobMetadata`.
+    public BackupPolicy(BackupStore store, @Nullable String schedule, @Nullable Integer keep, @Nullable Integer timeoutSeconds) {
+        this(store, schedule, keep, timeoutSeconds, null);
+    }
 
     public int kept() {
         return keep == null ? DEFAULT_KEEP : keep;

@@ -25,6 +25,14 @@ final class BackupRules {
     /// Has no room for a user and a password, which would show in a pod's arguments.
     static final String ENDPOINT_REGEX = "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$";
 
+    static final String PROXY_REGEX = "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$";
+
+    /// The prefix of the encryption algorithms that take a key.
+    static final String KMS = "aws:kms";
+
+    static final String ENCRYPTION_REGEX = "^(AES256|aws:kms|aws:kms:dsse)$";
+    static final String KMS_KEY_REGEX = "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$";
+
     /// The shape alone. What the fields mean is judged by the condition `BackedUp`: a set that is refused has no
     /// failover, and a wrong hour is not worth that.
     static final String SCHEDULE_REGEX = "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$";
@@ -55,6 +63,7 @@ final class BackupRules {
     private void policy(BackupPolicy policy) {
         store("spec.backup.store", policy.store());
         text("spec.backup.schedule", policy.schedule(), SCHEDULE_CHARS, SCHEDULE_REGEX, "the five fields of cron");
+        new MetadataRules(rules).metadata("spec.backup.jobMetadata", policy.jobMetadata());
         rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
         int seconds = (int) BackupPolicy.timeout(policy).toSeconds();
         rules.range("spec.backup.timeoutSeconds", seconds, MIN_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS);
@@ -86,20 +95,44 @@ final class BackupRules {
             return;
         }
         name(field + ".claimName", store.claimName());
-        S3Spec s3 = store.s3();
-        if (s3 != null) {
-            String bucket = Objects.toString(s3.bucket(), "");
-            text(field + ".s3.bucket", bucket, WORD_CHARS, WORD_REGEX, "the name of a bucket");
-            text(field + ".s3.prefix", s3.prefix(), PREFIX_CHARS, PATH_REGEX, "a relative path");
-            text(
-                    field + ".s3.endpoint",
-                    s3.endpoint(),
-                    Bounds.OBJECT_NAME_CHARS,
-                    ENDPOINT_REGEX,
-                    "http(s)://host:port");
-            text(field + ".s3.region", s3.region(), WORD_CHARS, WORD_REGEX, "the name of a region");
-            name(field + ".s3.secretName", Objects.toString(s3.secretName(), ""));
+        if (store.s3() != null) {
+            bucket(field + ".s3", store.s3());
+            login(field + ".s3", store.s3());
+            encryption(field + ".s3", store.s3());
         }
+    }
+
+    private void bucket(String field, S3Spec s3) {
+        text(field + ".bucket", Objects.toString(s3.bucket(), ""), WORD_CHARS, WORD_REGEX, "the name of a bucket");
+        text(field + ".prefix", s3.prefix(), PREFIX_CHARS, PATH_REGEX, "a relative path");
+        endpoint(field + ".endpoint", s3.endpoint());
+        text(field + ".region", s3.region(), WORD_CHARS, WORD_REGEX, "the name of a region");
+        text(field + ".proxy", s3.proxy(), Bounds.OBJECT_NAME_CHARS, PROXY_REGEX, "http://host:port");
+    }
+
+    private void login(String field, S3Spec s3) {
+        name(field + ".secretName", s3.secretName());
+        name(field + ".serviceAccountName", s3.serviceAccountName());
+        endpoint(field + ".stsEndpoint", s3.stsEndpoint());
+        if (s3.serviceAccountName() == null && s3.secretName() == null) {
+            rules.problem(field + ".secretName", "the name of a Secret, or serviceAccountName", "neither");
+        }
+        if (s3.serviceAccountName() == null && s3.stsEndpoint() != null) {
+            rules.problem(field + ".stsEndpoint", "nothing without serviceAccountName", "'" + s3.stsEndpoint() + "'");
+        }
+    }
+
+    private void encryption(String field, S3Spec s3) {
+        String algorithm = s3.serverSideEncryption();
+        text(field + ".serverSideEncryption", algorithm, WORD_CHARS, ENCRYPTION_REGEX, "AES256, aws:kms or aws:kms:dsse");
+        text(field + ".kmsKeyId", s3.kmsKeyId(), PATH_CHARS, KMS_KEY_REGEX, "the ID, ARN or alias of a KMS key");
+        if (s3.kmsKeyId() != null && (algorithm == null || !algorithm.startsWith(KMS))) {
+            rules.problem(field + ".kmsKeyId", "nothing without serverSideEncryption aws:kms or aws:kms:dsse", "'" + s3.kmsKeyId() + "'");
+        }
+    }
+
+    private void endpoint(String field, @Nullable String value) {
+        text(field, value, Bounds.OBJECT_NAME_CHARS, ENDPOINT_REGEX, "http(s)://host:port");
     }
 
     private void name(String field, @Nullable String value) {

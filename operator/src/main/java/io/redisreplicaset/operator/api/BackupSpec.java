@@ -21,4 +21,15 @@ public record BackupSpec(
         String setName,
 
         @JsonPropertyDescription("Where the backup goes. Default: spec.backup.store of the set.") @Nullable
-        BackupStore store) {}
+        BackupStore store,
+
+        @JsonPropertyDescription("Labels and annotations of this backup's Jobs and their pods. They override"
+                + " spec.backup.jobMetadata of the set.")
+        @Nullable
+        MetadataSpec jobMetadata) {
+
+    /// A backup without `jobMetadata`.
+    public BackupSpec(String setName, @Nullable BackupStore store) {
+        this(setName, store, null);
+    }
+}

@@ -28,7 +28,7 @@ final class MetadataRules {
         }
     }
 
-    private void metadata(String field, @Nullable MetadataSpec metadata) {
+    void metadata(String field, @Nullable MetadataSpec metadata) {
         if (metadata != null) {
             labels(field + ".labels", metadata.labels());
             annotations(field + ".annotations", metadata.annotations());

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.BackupStore;
+import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
@@ -19,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The Jobs of a backup. Each runs once: another attempt is the operator's decision, and may ask another node. Their
-/// pods pass the `restricted` pod security standard and hold no token.
+/// pods pass the `restricted` pod security standard and hold no token for the API server.
 public final class BackupJobs {
     /// On the pods, in the place of the set's own label, by which Services and the budget would select them.
     public static final String SET_LABEL = RedisReplicaSet.GROUP + "/backup-of";
@@ -107,11 +110,14 @@ public final class BackupJobs {
         labels.put("app.kubernetes.io/component", "backup");
         labels.put(SET_LABEL, backup.getSpec().setName());
         labels.put(JOB_LABEL, name);
+        MetadataSpec added = userMetadata(backup, spec);
+        added.labels().forEach(labels::putIfAbsent);
         return new JobBuilder()
                 .withNewMetadata()
                 .withName(name)
                 .withNamespace(backup.getMetadata().getNamespace())
                 .withLabels(labels)
+                .withAnnotations(added.annotations())
                 .addNewOwnerReference()
                 .withApiVersion(backup.getApiVersion())
                 .withKind(backup.getKind())
@@ -127,14 +133,32 @@ public final class BackupJobs {
                 .withNewTemplate()
                 .withNewMetadata()
                 .withLabels(labels)
+                .withAnnotations(added.annotations())
                 .endMetadata()
                 .withSpec(pod(spec, container)
-                        .addToVolumes(TransferContainer.volume(store(backup)))
+                        .withServiceAccountName(TransferContainer.serviceAccount(store(backup)).orElse(null))
+.addAllToVolumes(TransferContainer.volume(store(backup)).stream().toList())
                         .addAllToVolumes(volumes)
                         .build())
                 .endTemplate()
                 .endSpec()
                 .build();
+    }
+
+    /// The more specific source of a key wins.
+    private static MetadataSpec userMetadata(RedisReplicaSetBackup backup, RedisReplicaSetSpec spec) {
+        Map<String, String> labels = new TreeMap<>();
+        Map<String, String> annotations = new TreeMap<>();
+        Stream.of(
+                        Optional.ofNullable(spec.inheritedMetadata()),
+                        Optional.ofNullable(spec.backup()).map(BackupPolicy::jobMetadata),
+                        Optional.ofNullable(backup.getSpec().jobMetadata()))
+                .flatMap(Optional::stream)
+                .forEachOrdered(metadata -> {
+                    labels.putAll(metadata.labels());
+                    annotations.putAll(metadata.annotations());
+                });
+        return new MetadataSpec(labels, annotations);
     }
 
     private static PodSpecBuilder pod(RedisReplicaSetSpec spec, ContainerBuilder container) {

@@ -3,9 +3,13 @@ package io.redisreplicaset.operator.desired;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.redisreplicaset.operator.api.BackupStore;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The init container that puts a backup on the disk of a new set's first node. Until it succeeds that node does not
 /// start.
@@ -14,6 +18,9 @@ public final class RestoreContainer {
 
     /// The node that is restored.
     public static final int ORDINAL = 0;
+
+    /// Lists the containers that the EKS webhook gives no AWS identity: all but the one that restores.
+    private static final String SKIP_CONTAINERS = "eks.amazonaws.com/skip-containers";
 
     /// @param sha256 empty for what the store says
     public record Source(BackupStore store, String path, Optional<String> sha256) {}
@@ -30,12 +37,25 @@ public final class RestoreContainer {
                 // They never run at the same time, so the pod asks for no more, and keeps its class of service.
                 .withResources(pod.getSpec().getContainers().getFirst().getResources())
                 .addToVolumeMounts(NodeContainer.mount(NodeContainer.DATA_VOLUME, NodeCommand.DATA_DIRECTORY, false));
-        return pod.edit()
+        PodBuilder restoring = pod.edit()
                 .editSpec()
                 .addToInitContainers(container.build())
-                .addToVolumes(TransferContainer.volume(source.store()))
-                .endSpec()
-                .build();
+                .addAllToVolumes(TransferContainer.volume(source.store()).stream().toList())
+                .endSpec();
+        TransferContainer.serviceAccount(source.store()).ifPresent(account -> restoring
+                .editMetadata()
+                .addToAnnotations(SKIP_CONTAINERS, containerNames(pod))
+                .endMetadata()
+                .editSpec()
+                .withServiceAccountName(account)
+                .endSpec());
+        return restoring.build();
+    }
+
+    private static String containerNames(Pod pod) {
+        return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+                .map(Container::getName)
+                .collect(Collectors.joining(","));
     }
 
     /// Whether the pod has yet to restore, and would do it otherwise than is wanted now.
@@ -46,14 +66,17 @@ public final class RestoreContainer {
         if (present.isEmpty() || hasRestored(pod)) {
             return false;
         }
-        return wanted.map(source -> addTo(pod, source, "").getSpec())
-                .filter(spec -> spec.getInitContainers()
-                        .getLast()
-                        .getArgs()
-                        .equals(present.get().getArgs()))
-                .filter(spec -> pod.getSpec().getVolumes().stream()
-                        .anyMatch(volume -> isSame(volume, spec.getVolumes().getLast())))
-                .isEmpty();
+        return wanted.filter(source -> restores(pod, present.get(), source)).isEmpty();
+    }
+
+    private static boolean restores(Pod pod, Container container, Source source) {
+        PodSpec actual = pod.getSpec();
+        Container wanted = addTo(pod, source, "").getSpec().getInitContainers().getLast();
+        return wanted.getArgs().equals(container.getArgs())
+                && TransferContainer.serviceAccount(source.store()).stream()
+                        .allMatch(account -> account.equals(actual.getServiceAccountName()))
+                && TransferContainer.volume(source.store()).stream()
+                        .allMatch(store -> actual.getVolumes().stream().anyMatch(volume -> isSame(volume, store)));
     }
 
     private static boolean isSame(Volume present, Volume wanted) {

@@ -7,9 +7,10 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.redisreplicaset.operator.api.BackupStore;
 import io.redisreplicaset.operator.api.ImagePullPolicy;
 import io.redisreplicaset.operator.api.S3Spec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The container that runs `rrs transfer` from the operator's image, and its way to a store.
 final class TransferContainer {
@@ -33,7 +34,10 @@ final class TransferContainer {
                 .addAllToArgs(arguments(store))
                 .withEnv(new EnvVar(NodeContainer.JAVA_OPTIONS_VARIABLE, HEAP, null))
                 .withSecurityContext(NodeContainer.security())
-                .withVolumeMounts(NodeContainer.mount(STORE_VOLUME, STORE_DIRECTORY, onlyReads || store.s3() != null))
+                .withVolumeMounts(volume(store)
+                        .map(_ -> NodeContainer.mount(STORE_VOLUME, STORE_DIRECTORY, onlyReads || store.s3() != null))
+                        .stream()
+                        .toList())
                 .withTerminationMessagePath(REPORT);
     }
 
@@ -42,27 +46,49 @@ final class TransferContainer {
         if (s3 == null) {
             return List.of("--folder=" + STORE_DIRECTORY);
         }
-        List<String> arguments = new ArrayList<>(List.of("--bucket=" + s3.bucket(), "--keys=" + STORE_DIRECTORY));
-        Optional.ofNullable(s3.endpoint()).ifPresent(endpoint -> arguments.add("--endpoint=" + endpoint));
-        Optional.ofNullable(s3.region()).ifPresent(region -> arguments.add("--region=" + region));
-        return arguments;
+        return Stream.of(
+                        option("--bucket=", s3.bucket()),
+                        flag("--keys=" + STORE_DIRECTORY, s3.secretName() != null),
+                        option("--endpoint=", s3.endpoint()),
+                        option("--region=", s3.region()),
+                        flag("--pod-identity", s3.serviceAccountName() != null),
+                        option("--sts-endpoint=", s3.stsEndpoint()),
+                        flag("--virtual-hosted", Boolean.TRUE.equals(s3.virtualHosted())),
+                        option("--proxy=", s3.proxy()),
+                        option("--sse=", s3.serverSideEncryption()),
+                        option("--sse-kms-key-id=", s3.kmsKeyId()))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    /// The claim, or the keys of the bucket.
-    static Volume volume(BackupStore store) {
+    private static Optional<String> option(String prefix, @Nullable String value) {
+        return Optional.ofNullable(value).map(prefix::concat);
+    }
+
+    private static Optional<String> flag(String argument, boolean isSet) {
+        return isSet ? Optional.of(argument) : Optional.empty();
+    }
+
+    /// The ServiceAccount that the pod must run as to reach the store.
+    static Optional<String> serviceAccount(BackupStore store) {
+        return Optional.ofNullable(store.s3()).map(S3Spec::serviceAccountName);
+    }
+
+    /// The PVC, or the bucket's Secret if it has one.
+    static Optional<Volume> volume(BackupStore store) {
         S3Spec s3 = store.s3();
         if (s3 == null) {
-            return new VolumeBuilder()
+            return Optional.of(new VolumeBuilder()
                     .withName(STORE_VOLUME)
                     .withNewPersistentVolumeClaim(store.claimName(), false)
-                    .build();
+                    .build());
         }
         // Without its Secret the program says so at once; a kubelet would wait in silence.
-        return NodePods.whole(STORE_VOLUME, s3.secretName())
+        return Optional.ofNullable(s3.secretName()).map(secret -> NodePods.whole(STORE_VOLUME, secret)
                 .edit()
                 .editSecret()
                 .withOptional(true)
                 .endSecret()
-                .build();
+                .build());
     }
 }
