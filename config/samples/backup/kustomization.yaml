@@ -2,6 +2,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - to-a-bucket.yaml
+  - with-an-iam-role.yaml
   - from-a-bucket.yaml
   - to-a-volume.yaml
   - once.yaml

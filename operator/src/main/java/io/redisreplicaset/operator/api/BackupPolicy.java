@@ -37,7 +37,8 @@ public record BackupPolicy(
         @Nullable
         Integer timeoutSeconds,
 
-        @JsonPropertyDescription("Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.")
+        @JsonPropertyDescription(
+                "Labels and annotations of new backup Jobs and their pods. They override inheritedMetadata.")
         @Nullable
         MetadataSpec jobMetadata) {
 
@@ -45,7 +46,8 @@ public record BackupPolicy(
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
     /// A policy without `jobMetadata`.
-    public BackupPolicy(BackupStore store, @Nullable String schedule, @Nullable Integer keep, @Nullable Integer timeoutSeconds) {
+    public BackupPolicy(
+            BackupStore store, @Nullable String schedule, @Nullable Integer keep, @Nullable Integer timeoutSeconds) {
         this(store, schedule, keep, timeoutSeconds, null);
     }
 

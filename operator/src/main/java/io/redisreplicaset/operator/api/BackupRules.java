@@ -124,10 +124,18 @@ final class BackupRules {
 
     private void encryption(String field, S3Spec s3) {
         String algorithm = s3.serverSideEncryption();
-        text(field + ".serverSideEncryption", algorithm, WORD_CHARS, ENCRYPTION_REGEX, "AES256, aws:kms or aws:kms:dsse");
+        text(
+                field + ".serverSideEncryption",
+                algorithm,
+                WORD_CHARS,
+                ENCRYPTION_REGEX,
+                "AES256, aws:kms or aws:kms:dsse");
         text(field + ".kmsKeyId", s3.kmsKeyId(), PATH_CHARS, KMS_KEY_REGEX, "the ID, ARN or alias of a KMS key");
         if (s3.kmsKeyId() != null && (algorithm == null || !algorithm.startsWith(KMS))) {
-            rules.problem(field + ".kmsKeyId", "nothing without serverSideEncryption aws:kms or aws:kms:dsse", "'" + s3.kmsKeyId() + "'");
+            rules.problem(
+                    field + ".kmsKeyId",
+                    "nothing without serverSideEncryption aws:kms or aws:kms:dsse",
+                    "'" + s3.kmsKeyId() + "'");
         }
     }
 

@@ -96,7 +96,12 @@ public record S3Spec(
         String kmsKeyId) {
 
     /// A bucket with access keys, path-style addressing and no proxy.
-    public S3Spec(String bucket, @Nullable String prefix, @Nullable String endpoint, @Nullable String region, String secretName) {
+    public S3Spec(
+            String bucket,
+            @Nullable String prefix,
+            @Nullable String endpoint,
+            @Nullable String region,
+            String secretName) {
         this(bucket, prefix, endpoint, region, secretName, null, null, null, null, null, null);
     }
 }

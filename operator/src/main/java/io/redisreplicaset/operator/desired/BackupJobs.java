@@ -136,8 +136,10 @@ public final class BackupJobs {
                 .withAnnotations(added.annotations())
                 .endMetadata()
                 .withSpec(pod(spec, container)
-                        .withServiceAccountName(TransferContainer.serviceAccount(store(backup)).orElse(null))
-.addAllToVolumes(TransferContainer.volume(store(backup)).stream().toList())
+                        .withServiceAccountName(
+                                TransferContainer.serviceAccount(store(backup)).orElse(null))
+                        .addAllToVolumes(
+                                TransferContainer.volume(store(backup)).stream().toList())
                         .addAllToVolumes(volumes)
                         .build())
                 .endTemplate()

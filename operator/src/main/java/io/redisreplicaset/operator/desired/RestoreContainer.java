@@ -40,15 +40,17 @@ public final class RestoreContainer {
         PodBuilder restoring = pod.edit()
                 .editSpec()
                 .addToInitContainers(container.build())
-                .addAllToVolumes(TransferContainer.volume(source.store()).stream().toList())
+                .addAllToVolumes(
+                        TransferContainer.volume(source.store()).stream().toList())
                 .endSpec();
-        TransferContainer.serviceAccount(source.store()).ifPresent(account -> restoring
-                .editMetadata()
-                .addToAnnotations(SKIP_CONTAINERS, containerNames(pod))
-                .endMetadata()
-                .editSpec()
-                .withServiceAccountName(account)
-                .endSpec());
+        TransferContainer.serviceAccount(source.store())
+                .ifPresent(account -> restoring
+                        .editMetadata()
+                        .addToAnnotations(SKIP_CONTAINERS, containerNames(pod))
+                        .endMetadata()
+                        .editSpec()
+                        .withServiceAccountName(account)
+                        .endSpec());
         return restoring.build();
     }
 

@@ -84,11 +84,12 @@ final class TransferContainer {
                     .build());
         }
         // Without its Secret the program says so at once; a kubelet would wait in silence.
-        return Optional.ofNullable(s3.secretName()).map(secret -> NodePods.whole(STORE_VOLUME, secret)
-                .edit()
-                .editSecret()
-                .withOptional(true)
-                .endSecret()
-                .build());
+        return Optional.ofNullable(s3.secretName())
+                .map(secret -> NodePods.whole(STORE_VOLUME, secret)
+                        .edit()
+                        .editSecret()
+                        .withOptional(true)
+                        .endSecret()
+                        .build());
     }
 }

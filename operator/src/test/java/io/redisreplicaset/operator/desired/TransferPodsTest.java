@@ -30,26 +30,38 @@ final class TransferPodsTest {
 
     private static RedisReplicaSet set(String spec) {
         RedisReplicaSet set = SpecYaml.set("cache", spec);
-        set.setMetadata(new ObjectMetaBuilder().withName("cache").withNamespace("shop").withUid("uid").build());
+        set.setMetadata(new ObjectMetaBuilder()
+                .withName("cache")
+                .withNamespace("shop")
+                .withUid("uid")
+                .build());
         set.setStatus(RedisReplicaSetStatus.empty());
         return set;
     }
 
     private static BackupStore store(String yaml) {
-        return Objects.requireNonNull(SpecYaml.spec("{backup: {store: " + yaml + "}}").backup()).store();
+        return Objects.requireNonNull(
+                        SpecYaml.spec("{backup: {store: " + yaml + "}}").backup())
+                .store();
     }
 
     private static RedisReplicaSetBackup backup(String store) {
         RedisReplicaSetBackup backup = RedisReplicaSetBackup.of(
-                new ObjectMetaBuilder().withName("nightly").withNamespace("shop").withUid("0123abcd-ef")
-                        .withCreationTimestamp(Instant.EPOCH.toString()).build(),
+                new ObjectMetaBuilder()
+                        .withName("nightly")
+                        .withNamespace("shop")
+                        .withUid("0123abcd-ef")
+                        .withCreationTimestamp(Instant.EPOCH.toString())
+                        .build(),
                 "cache");
         backup.setStatus(BackupStatus.NEW.withNextAttempt("uid", "cache-1", store(store), Instant.EPOCH));
         return backup;
     }
 
     private static List<Job> jobs(RedisReplicaSetBackup backup, String spec) {
-        return List.of(BackupJobs.saving(backup, set(spec), "image"), BackupJobs.removing(backup, SpecYaml.spec(spec), "image"));
+        return List.of(
+                BackupJobs.saving(backup, set(spec), "image"),
+                BackupJobs.removing(backup, SpecYaml.spec(spec), "image"));
     }
 
     private static RestoreContainer.Source source(String store) {
@@ -57,16 +69,27 @@ final class TransferPodsTest {
     }
 
     private static Pod restoring(String store) {
-        Pod pod = new PodBuilder().withNewMetadata().endMetadata().withNewSpec().withServiceAccountName("cache")
-                .addNewInitContainer().withName("setup").endInitContainer()
-                .addNewContainer().withName("node").endContainer().endSpec().build();
+        Pod pod = new PodBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .withNewSpec()
+                .withServiceAccountName("cache")
+                .addNewInitContainer()
+                .withName("setup")
+                .endInitContainer()
+                .addNewContainer()
+                .withName("node")
+                .endContainer()
+                .endSpec()
+                .build();
         return RestoreContainer.addTo(pod, source(store), "image");
     }
 
     @Test
     void jobs_and_their_pods_take_labels_and_annotations_and_the_most_specific_wins() {
         RedisReplicaSetBackup backup = backup(ROLE);
-        backup.setSpec(new BackupSpec("cache", null, new MetadataSpec(Map.of("c", "backup", BackupJobs.SET_LABEL, "other"), Map.of())));
+        backup.setSpec(new BackupSpec(
+                "cache", null, new MetadataSpec(Map.of("c", "backup", BackupJobs.SET_LABEL, "other"), Map.of())));
         String spec = """
                 inheritedMetadata: {labels: {a: set, b: set, c: set}, annotations: {team: shop}}
                 backup:
@@ -75,24 +98,32 @@ final class TransferPodsTest {
                 """;
 
         assertThat(jobs(backup, spec))
-                .flatMap(job -> List.of(job.getMetadata(), job.getSpec().getTemplate().getMetadata()))
+                .flatMap(job ->
+                        List.of(job.getMetadata(), job.getSpec().getTemplate().getMetadata()))
                 .hasSize(4)
                 .allSatisfy(metadata -> {
                     assertThat(metadata.getLabels())
-                            .containsAllEntriesOf(Map.of("a", "set", "b", "policy", "c", "backup", BackupJobs.SET_LABEL, "cache"));
-                    assertThat(metadata.getAnnotations()).isEqualTo(Map.of("team", "shop", "linkerd.io/inject", "disabled"));
+                            .containsAllEntriesOf(
+                                    Map.of("a", "set", "b", "policy", "c", "backup", BackupJobs.SET_LABEL, "cache"));
+                    assertThat(metadata.getAnnotations())
+                            .isEqualTo(Map.of("team", "shop", "linkerd.io/inject", "disabled"));
                 });
     }
 
     @Test
     void a_job_with_pod_identity_runs_as_the_service_account_and_mounts_no_keys() {
-        assertThat(jobs(backup(ROLE), "{}")).map(job -> job.getSpec().getTemplate().getSpec()).allSatisfy(pod -> {
-            Container container = pod.getContainers().getFirst();
-            assertThat(pod.getServiceAccountName()).isEqualTo("backups");
-            assertThat(pod.getAutomountServiceAccountToken()).isFalse();
-            assertThat(container.getArgs()).contains("--pod-identity").noneMatch(each -> each.startsWith("--keys"));
-            assertThat(container.getVolumeMounts()).noneMatch(mount -> mount.getMountPath().equals("/store"));
-        });
+        assertThat(jobs(backup(ROLE), "{}"))
+                .map(job -> job.getSpec().getTemplate().getSpec())
+                .allSatisfy(pod -> {
+                    Container container = pod.getContainers().getFirst();
+                    assertThat(pod.getServiceAccountName()).isEqualTo("backups");
+                    assertThat(pod.getAutomountServiceAccountToken()).isFalse();
+                    assertThat(container.getArgs())
+                            .contains("--pod-identity")
+                            .noneMatch(each -> each.startsWith("--keys"));
+                    assertThat(container.getVolumeMounts())
+                            .noneMatch(mount -> mount.getMountPath().equals("/store"));
+                });
     }
 
     @Test
@@ -103,13 +134,22 @@ final class TransferPodsTest {
                   serverSideEncryption: 'aws:kms', kmsKeyId: alias/k}}""");
         List<String> arguments = pod.getSpec().getInitContainers().getLast().getArgs();
 
-        CommandLine.ParseResult parsed = new CommandLine(TransferCommand.class).parseArgs(arguments.stream().skip(1).toArray(String[]::new));
+        CommandLine.ParseResult parsed = new CommandLine(TransferCommand.class)
+                .parseArgs(arguments.stream().skip(1).toArray(String[]::new));
 
         assertThat(parsed.subcommand().matchedOptions())
                 .map(option -> option.longestName() + " " + option.getValue())
-                .contains("--bucket b", "--region r", "--endpoint https://s3", "--keys /store", "--pod-identity true",
-                        "--sts-endpoint https://sts", "--virtual-hosted true", "--proxy http://proxy:3128",
-                        "--sse aws:kms", "--sse-kms-key-id alias/k");
+                .contains(
+                        "--bucket b",
+                        "--region r",
+                        "--endpoint https://s3",
+                        "--keys /store",
+                        "--pod-identity true",
+                        "--sts-endpoint https://sts",
+                        "--virtual-hosted true",
+                        "--proxy http://proxy:3128",
+                        "--sse aws:kms",
+                        "--sse-kms-key-id alias/k");
     }
 
     /// Other arguments would make an upgrade of the operator replace a pod that is restoring.
@@ -133,8 +173,12 @@ final class TransferPodsTest {
 
     @Test
     void a_restoring_pod_is_outdated_when_its_login_is_corrected() {
-        List<String> stores = List.of(ROLE, ROLE.replace("backups", "other"), "{s3: {bucket: b, secretName: k}}",
-                "{s3: {bucket: b, secretName: other}}", "{claimName: c}");
+        List<String> stores = List.of(
+                ROLE,
+                ROLE.replace("backups", "other"),
+                "{s3: {bucket: b, secretName: k}}",
+                "{s3: {bucket: b, secretName: other}}",
+                "{claimName: c}");
 
         for (String actual : stores) {
             assertThat(stores)
