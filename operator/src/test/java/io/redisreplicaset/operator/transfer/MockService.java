@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.transfer;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ final class MockService implements AutoCloseable {
 
     record Response(int status, String body) {}
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final List<Request> requests = new CopyOnWriteArrayList<>();
 
     MockService(Function<Request, Response> handler) throws IOException {
