@@ -36,6 +36,10 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [create, get, list, update, watch]
+  # OpenShift refuses a slice with a pod's address without this right. Other clusters ignore it.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices/restricted]
+    verbs: [create]
   - apiGroups: [snapshot.storage.k8s.io]
     resources: [volumesnapshots]
     verbs: [create, get]
@@ -51,6 +55,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create, get, update]
+  # Only Events say why a volume cannot be provisioned, attached or mounted.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [list]
   - apiGroups: ["", events.k8s.io]
     resources: [events]
     verbs: [create, patch]

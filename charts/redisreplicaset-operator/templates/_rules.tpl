@@ -35,6 +35,10 @@ none; it deletes pods, volumes, and a budget or policy that is switched off; it 
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [create, get, list, update, watch]
+# OpenShift refuses a slice with a pod's address without this right. Other clusters ignore it.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices/restricted]
+  verbs: [create]
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshots]
   verbs: [create, get]
@@ -50,6 +54,10 @@ none; it deletes pods, volumes, and a budget or policy that is switched off; it 
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get, update]
+# Only Events say why a volume cannot be provisioned, attached or mounted.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
 - apiGroups: ["", events.k8s.io]
   resources: [events]
   verbs: [create, patch]

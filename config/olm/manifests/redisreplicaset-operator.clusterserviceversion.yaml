@@ -145,6 +145,12 @@ spec:
           - update
           - watch
         - apiGroups:
+          - discovery.k8s.io
+          resources:
+          - endpointslices/restricted
+          verbs:
+          - create
+        - apiGroups:
           - snapshot.storage.k8s.io
           resources:
           - volumesnapshots
@@ -187,6 +193,12 @@ spec:
           - create
           - get
           - update
+        - apiGroups:
+          - ""
+          resources:
+          - events
+          verbs:
+          - list
         - apiGroups:
           - ""
           - events.k8s.io
