@@ -57,7 +57,8 @@ final class SystemMemory implements EnginePart {
         long backlog = settings.whole(Directives.REPL_BACKLOG_BYTES);
         if (backlog > shares.outputBytes()) {
             throw new ConfigException("repl-backlog-size: wanted at most " + shares.outputBytes()
-                    + " bytes, half of this process's buffers (-XX:MaxDirectMemorySize), got " + backlog);
+                    + " bytes, got " + backlog + ". Lower it, or raise the memory limit"
+                    + " (spec.resources.limits.memory; outside Kubernetes, -XX:MaxDirectMemorySize)");
         }
         long configured = settings.whole(Directives.MAX_MEMORY);
         long maxBytes = configured == 0 ? shares.dataBytes() : configured;

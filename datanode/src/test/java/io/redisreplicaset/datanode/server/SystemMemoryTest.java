@@ -57,6 +57,15 @@ final class SystemMemoryTest {
     }
 
     @Test
+    void a_backlog_that_does_not_fit_names_the_limit_to_raise() {
+        EngineUnderTest node = new EngineUnderTest("repl-backlog-size 1000gb");
+
+        assertThatThrownBy(() -> SystemMemory.fit(node.core.settings(), node.core.log()))
+                .hasMessageStartingWith("repl-backlog-size: wanted at most ")
+                .hasMessageContaining("raise the memory limit (spec.resources.limits.memory");
+    }
+
+    @Test
     void a_member_whose_backlog_would_evict_every_key_is_refused() {
         EngineUnderTest node = new EngineUnderTest("replicaset-id orders", "maxmemory 2mb", "repl-backlog-size 4mb");
 
