@@ -11,6 +11,8 @@ public enum Reason {
     FAILOVER_TIMED("FailoverTimed", Severity.NORMAL, "How long each stage of a failover or switchover took."),
     FAILOVER_ABORTED("FailoverAborted", Severity.WARNING, "This attempt ended without a new master."),
     FAILOVER_BLOCKED("FailoverBlocked", Severity.WARNING, "An election could not be safe now; nothing was fenced."),
+    EPOCHS_SKIPPED(
+            "EpochsSkipped", Severity.NORMAL, "The epoch jumps by 1,000, past any that a silent data node may know."),
     SWITCHOVER_STARTED("SwitchoverStarted", Severity.NORMAL, "A planned change of master begins."),
     SWITCHOVER_COMPLETED("SwitchoverCompleted", Severity.NORMAL, "The planned change of master is done."),
     SWITCHOVER_FAILED(

@@ -78,8 +78,9 @@ final class AtRest {
             actions.addAll(TopologyPlanner.whileUnsettled(view));
             actions.add(new Action.WaitUntil(
                     view.now().plus(view.intent().detectionTimeout().dividedBy(4)), "watching a suspected master"));
-            return new FailoverStep(
-                    actions, memory, Phase.DEGRADED, isWaking ? Attempt.WAKING : "the master is suspected");
+            return isWaking
+                    ? new FailoverStep(actions, memory, Phase.CREATING, Attempt.WAKING)
+                    : new FailoverStep(actions, memory, Phase.DEGRADED, "the master is suspected");
         }
         Optional<FailoverStep> settled = settle();
         if (settled.isPresent()) {
@@ -235,6 +236,9 @@ final class AtRest {
     // ------------------------------------------------------------------ no master serves
 
     private FailoverStep withoutMaster(String why, long silentMillis) {
+        if (isStillWaking()) {
+            return unsettled(Phase.CREATING, Attempt.WAKING, view.now().plus(Deadlines.COMMAND_RETRY), List.of());
+        }
         if (!mayFailOver()) {
             return blocked(why + "; failover is disabled", false);
         }
@@ -246,6 +250,20 @@ final class AtRest {
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won _ -> memory.isBackingOff(view.now()) ? backingOff(why) : fail(why, silentMillis);
         };
+    }
+
+    /// Too few data nodes answer for an election after a hibernation, but some are still starting: that is no outage.
+    private boolean isStillWaking() {
+        return memory.outage().isWaking(record)
+                && view.wantedNodes().stream()
+                        .anyMatch(node -> view.fresh(node).isEmpty()
+                                && !node.deleting()
+                                && node.trouble().isEmpty()
+                                && node.seenSince().plus(Deadlines.WAKING).isAfter(view.now()))
+                && (!mayFailOver()
+                        || new Election(view, FailoverKind.FAILOVER, Optional.empty(), Optional.empty(), true)
+                                        .forecast()
+                                instanceof ElectionResult.Lacking);
     }
 
     /// The master was fenced, its disk did not take the promise, and the attempt is over. Nobody else has left its
@@ -388,8 +406,15 @@ final class AtRest {
                 draft.reason(),
                 draft.detectMillis(),
                 view.now());
+        List<Emit> all = new ArrayList<>(events);
+        if (leftOut > 0) {
+            all.add(Action.emit(
+                    Reason.EPOCHS_SKIPPED,
+                    "Continuing with epoch " + attempt.epoch() + ": a data node that does not answer may know epochs"
+                            + " that the status does not, so " + leftOut + " are skipped. No action is needed"));
+        }
         return new FailoverStep(
-                List.of(new Action.SaveRecord(record.version(), record.withAttempt(Optional.of(attempt)), events)),
+                List.of(new Action.SaveRecord(record.version(), record.withAttempt(Optional.of(attempt)), all)),
                 memory,
                 OpenAttempt.phase(attempt),
                 draft.reason());

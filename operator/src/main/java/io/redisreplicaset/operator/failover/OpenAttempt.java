@@ -307,7 +307,7 @@ final class OpenAttempt {
     static Phase phase(Attempt attempt) {
         return switch (attempt.kind()) {
             case BOOTSTRAP -> Phase.CREATING;
-            case FAILOVER -> Phase.FAILING_OVER;
+            case FAILOVER -> attempt.replacesMaster() ? Phase.FAILING_OVER : Phase.CREATING;
             case SWITCHOVER -> Phase.SWITCHING_OVER;
             case VOTERS -> Phase.RUNNING;
         };

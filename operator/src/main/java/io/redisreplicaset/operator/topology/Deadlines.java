@@ -28,6 +28,9 @@ public final class Deadlines {
     /// How long the first start waits for the last of the nodes before a majority is enough.
     public static final Duration BOOTSTRAP_PATIENCE = Duration.ofSeconds(15);
 
+    /// How long a data node may take to answer after a hibernation before the set counts as blocked.
+    public static final Duration WAKING = Duration.ofMinutes(5);
+
     /// How long a change of voters waits for its marker to be committed before the way back is considered.
     public static final Duration SETTLE_PATIENCE = Duration.ofSeconds(10);
 

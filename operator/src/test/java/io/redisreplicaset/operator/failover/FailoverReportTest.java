@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.LinkStatus;
+import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.Attempt;
+import io.redisreplicaset.operator.topology.Deadlines;
 import io.redisreplicaset.operator.topology.LastFailover;
 import io.redisreplicaset.operator.topology.MasterSign;
 import io.redisreplicaset.operator.topology.NodeSketch;
@@ -24,6 +26,28 @@ final class FailoverReportTest {
 
     private final SetSketch set = SetSketch.running(3);
     private final CoordinatorMemory justStarted = CoordinatorMemory.fresh(SetSketch.COORDINATOR, SetSketch.NOW);
+
+    @Test
+    void a_waking_set_is_neither_degraded_nor_blocked_while_its_data_nodes_start() {
+        SetSketch asleep = SetSketch.running(3).without(0).without(1).without(2);
+        asleep.hibernated = true;
+        CoordinatorMemory memory = StepUnderTest.of(asleep).step().memory();
+        asleep.hibernated = false;
+        SetSketch starting = SetSketch.running(3).with(0, NodeSketch::startedAgain);
+        for (int ordinal : List.of(1, 2)) {
+            starting.node(ordinal).silent().seenSince = starting.now;
+        }
+
+        for (SetSketch waking : List.of(asleep, starting)) {
+            StepUnderTest step = StepUnderTest.of(waking, memory);
+            assertThat(step.step().phase()).isEqualTo(Phase.CREATING);
+            assertThat(step.events()).noneMatch(reason -> reason.severity() == Reason.Severity.WARNING);
+        }
+
+        starting.later(Deadlines.WAKING);
+        starting.node(0).askedAt = starting.now;
+        assertThat(StepUnderTest.of(starting, memory).step().phase()).isEqualTo(Phase.BLOCKED);
+    }
 
     @Test
     void a_new_coordinator_takes_the_silence_of_a_restarted_master_from_the_replicas() {

@@ -11,9 +11,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.FailoverKind;
 import io.redisreplicaset.operator.api.FailoverStage;
+import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Deadlines;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetSketch;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,19 @@ final class FirstStartTest {
         }
         return set.record(record ->
                 record.withAttempt(Optional.of(set.attempt(EPOCH, FailoverKind.BOOTSTRAP, FailoverStage.FENCING))));
+    }
+
+    @Test
+    void a_first_start_without_one_data_node_explains_its_high_epoch() {
+        SetSketch set = SetSketch.justMade(3).with(2, node -> node.refusesToRun("no such value"));
+        for (int ordinal : List.of(0, 1)) {
+            set.node(ordinal).seenSince = set.now.minus(Deadlines.BOOTSTRAP_PATIENCE);
+        }
+        StepUnderTest step = StepUnderTest.of(
+                set, CoordinatorMemory.fresh(SetSketch.COORDINATOR, set.now.minus(Deadlines.BOOTSTRAP_PATIENCE)));
+
+        assertThat(step.requireSaved().epoch()).isEqualTo(1_001);
+        assertThat(step.events()).extracting(Reason::word).containsExactly("EpochsSkipped");
     }
 
     @Test
