@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -58,6 +59,11 @@ public final class RestoreContainer {
         return Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
                 .map(Container::getName)
                 .collect(Collectors.joining(","));
+    }
+
+    /// The container has the name of all transfer containers; [#NAME] is its subcommand.
+    public static boolean isRestore(ContainerStatus container) {
+        return TransferContainer.NAME.equals(container.getName());
     }
 
     /// Whether the pod has yet to restore, and would do it otherwise than is wanted now.

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.redisreplicaset.operator.desired.NodeContainer;
 import io.redisreplicaset.operator.desired.RestoreContainer;
 import io.redisreplicaset.operator.topology.Trouble;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,7 +28,19 @@ final class PodTrouble {
 
     private static final String CRASHES = "CrashLoopBackOff";
 
+    private static final String SCHEDULING_REMEDY =
+            "Add capacity, or change the set's resources, placement or StorageClass";
+
     private PodTrouble() {}
+
+    /// Whether the kubelet has yet to create the container, and has no complaint about it.
+    static boolean isBeingCreated(ContainerStatus container) {
+        return Optional.ofNullable(container.getState())
+                .map(ContainerState::getWaiting)
+                .map(ContainerStateWaiting::getReason)
+                .filter(ON_ITS_WAY::contains)
+                .isPresent();
+    }
 
     static Optional<Trouble> of(Pod pod) {
         PodStatus status = pod.getStatus();
@@ -38,6 +51,9 @@ final class PodTrouble {
         return unscheduled(status)
                 .or(() -> unprepared(status))
                 .or(() -> node(status).flatMap(PodTrouble::notRunning))
+                .or(() -> node(status)
+                        .filter(node -> Boolean.FALSE.equals(node.getStarted()))
+                        .flatMap(PodTrouble::lastRefusal))
                 .or(() -> ofOthers(status))
                 .map(why -> new Trouble(name + " " + why.sentence(), why.isRefusal()));
     }
@@ -47,15 +63,17 @@ final class PodTrouble {
                 .filter(condition ->
                         "PodScheduled".equals(condition.getType()) && "False".equals(condition.getStatus()))
                 .map(PodCondition::getMessage)
-                .map(message -> new Trouble("finds no host: " + message, false))
+                .map(message ->
+                        new Trouble("cannot be scheduled: " + sentence(message) + " " + SCHEDULING_REMEDY, false))
                 .findFirst();
     }
 
     /// What the restore says is as good as the node's own word.
     private static Optional<Trouble> unprepared(PodStatus status) {
         return status.getInitContainerStatuses().stream()
-                .filter(container -> RestoreContainer.NAME.equals(container.getName()) && !isDone(container))
-                .flatMap(container -> notRunning(container).stream())
+                .filter(container -> RestoreContainer.isRestore(container) && !isDone(container))
+                .flatMap(container -> notRunning(container).or(() -> lastRefusal(container)).stream())
+                .map(why -> new Trouble("cannot restore the backup: it " + why.sentence(), why.isRefusal()))
                 .findFirst();
     }
 
@@ -99,7 +117,31 @@ final class PodTrouble {
                 waiting.getReason().equals(CRASHES) && before != null
                         ? ended(before)
                         : new Trouble(
-                                "cannot be started: " + waiting.getReason() + ending(waiting.getMessage()), false));
+                                "cannot be started: " + waiting.getReason() + ending(waiting.getMessage())
+                                        + remedy(waiting.getReason()),
+                                false));
+    }
+
+    /// A container in a crash loop runs for a moment at each restart. Its refusal stands until it gets further.
+    private static Optional<Trouble> lastRefusal(ContainerStatus container) {
+        return Optional.ofNullable(container.getLastState())
+                .map(ContainerState::getTerminated)
+                .map(PodTrouble::ended)
+                .filter(Trouble::isRefusal);
+    }
+
+    private static String remedy(String waitingReason) {
+        return switch (waitingReason) {
+            case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName" ->
+                ". Check the image's name and spec.podTemplate.imagePullSecrets";
+            case "CreateContainerConfigError" -> ". Create what is missing, or correct spec.podTemplate";
+            default -> "";
+        };
+    }
+
+    private static String sentence(@Nullable String message) {
+        String text = Objects.toString(message, "no reason given");
+        return text.endsWith(".") ? text : text + ".";
     }
 
     /// What a program says at its end explains it; what it said before it was killed does not.

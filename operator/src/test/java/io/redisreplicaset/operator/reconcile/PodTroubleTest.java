@@ -2,15 +2,48 @@ package io.redisreplicaset.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.redisreplicaset.operator.topology.Trouble;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class PodTroubleTest {
+    @Test
+    void a_failed_restore_is_named_as_such_also_while_it_is_retried() {
+        ContainerStatus failed = crashed("CrashLoopBackOff", 1, "Error", "a.rdb: No such file or directory")
+                .getStatus()
+                .getContainerStatuses()
+                .getFirst()
+                .edit()
+                .withName("transfer")
+                .build();
+
+        for (ContainerStatus restore : List.of(failed, runningAgain(failed).build())) {
+            Pod pod = waiting("PodInitializing", null);
+            pod.getStatus().setInitContainerStatuses(List.of(restore));
+
+            assertThat(PodTrouble.of(pod))
+                    .contains(new Trouble(
+                            "cache-1 cannot restore the backup: it ended with code 1: a.rdb: No such file or directory",
+                            true));
+        }
+    }
+
+    /// Otherwise a new set would create its other pods during a restart of the first.
+    @Test
+    void a_refusal_stands_during_a_restart_until_the_startup_probe_passes() {
+        Pod crashed = crashed("CrashLoopBackOff", 1, "Error", "no");
+        ContainerStatus node = crashed.getStatus().getContainerStatuses().getFirst();
+
+        assertThat(PodTrouble.of(with(runningAgain(node).withStarted(false)))).isEqualTo(PodTrouble.of(crashed));
+        assertThat(PodTrouble.of(with(runningAgain(node).withStarted(true)))).isEmpty();
+    }
+
     @Test
     void only_a_program_that_gave_up_by_itself_refuses_to_run() {
         assertThat(PodTrouble.of(crashed("CrashLoopBackOff", 1, "Error", "no")))
@@ -86,7 +119,8 @@ final class PodTroubleTest {
     @Test
     void an_image_that_cannot_be_had_is_named() {
         assertThat(trouble(waiting("ImagePullBackOff", "Back-off pulling image \"node:9\"")))
-                .contains("cache-1 cannot be started: ImagePullBackOff: Back-off pulling image \"node:9\"");
+                .contains("cache-1 cannot be started: ImagePullBackOff: Back-off pulling image \"node:9\"."
+                        + " Check the image's name and spec.podTemplate.imagePullSecrets");
     }
 
     @Test
@@ -101,13 +135,19 @@ final class PodTroubleTest {
                 .endStatus()
                 .build();
 
-        assertThat(trouble(pod)).contains("cache-1 finds no host: 0/3 nodes are available: 3 Insufficient memory.");
+        assertThat(trouble(pod))
+                .contains("cache-1 cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory."
+                        + " Add capacity, or change the set's resources, placement or StorageClass");
     }
 
     @Test
     void a_pod_that_is_on_its_way_out_is_nobodys_trouble() {
         assertThat(trouble(TestPods.deleting(crashed("CrashLoopBackOff", 1, "Error", "no"), "2026-11-25T12:00:00Z")))
                 .isEmpty();
+    }
+
+    private static ContainerStatusBuilder runningAgain(ContainerStatus container) {
+        return container.edit().withNewState().withNewRunning().endRunning().endState();
     }
 
     private static Optional<String> trouble(Pod pod) {
