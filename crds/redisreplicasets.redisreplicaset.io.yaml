@@ -2347,6 +2347,8 @@ spec:
               message: belongs to the operator
               rule: '!has(self.config) || !(''user'' in self.config)'
           status:
+            default:
+              observedGeneration: 0
             description: What the operator knows and remembers.
             properties:
               acceptedSpec:
@@ -2401,14 +2403,17 @@ spec:
                       - DataLossRisk
                       - FaultTolerant
                       - MasterAvailable
+                      - Obstructed
                       - Paused
                       - Progressing
                       - QuorumMet
                       - Ready
+                      - Reconciling
                       - ReplicationHealthy
                       - ResourcesRequested
                       - Restored
                       - SourceLinked
+                      - Stalled
                       - StorageReady
                       - TlsReady
                       type: string

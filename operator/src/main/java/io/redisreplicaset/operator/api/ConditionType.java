@@ -8,11 +8,11 @@ public enum ConditionType {
     @JsonProperty("Accepted")
     ACCEPTED("Accepted"),
 
-    /// As many nodes as asked for are ready.
+    /// As many nodes as asked for are ready, and the Service leads to the master.
     @JsonProperty("Ready")
     READY("Ready"),
 
-    /// There is a master, and it takes writes.
+    /// There is a master, it takes writes, and the Service leads to it.
     @JsonProperty("MasterAvailable")
     MASTER_AVAILABLE("MasterAvailable"),
 
@@ -59,6 +59,18 @@ public enum ConditionType {
     /// The operator is changing something.
     @JsonProperty("Progressing")
     PROGRESSING("Progressing"),
+
+    /// An action of the operator fails or hangs, or a pod is stuck. Only sets in a cluster have it.
+    @JsonProperty("Obstructed")
+    OBSTRUCTED("Obstructed"),
+
+    /// The set does not match its spec yet, and the operator is working on it. Only sets in a cluster have it.
+    @JsonProperty("Reconciling")
+    RECONCILING("Reconciling"),
+
+    /// The set cannot match its spec until a person acts. Only sets in a cluster have it.
+    @JsonProperty("Stalled")
+    STALLED("Stalled"),
 
     /// Going on could lose data: a person has to decide.
     @JsonProperty("DataLossRisk")

@@ -56,7 +56,7 @@ final class OperatorProcess implements AutoCloseable {
         String coordinator = pod + "-"
                 + HexFormat.of().toHexDigits(RandomGenerator.getDefault().nextInt());
         recorder = new EventRecorder(client, coordinator, metrics, InstantSource.system());
-        SetEvents events = new SetEvents(recorder, metrics);
+        SetEvents events = new SetEvents(recorder, metrics, new SteadyClock());
         String namespace = Optional.ofNullable(settings.leaseNamespace())
                 .or(() -> Optional.ofNullable(client.getNamespace()))
                 .orElse("default");

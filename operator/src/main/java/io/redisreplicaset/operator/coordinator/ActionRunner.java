@@ -6,13 +6,14 @@ import io.redisreplicaset.operator.topology.Deadlines;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,15 @@ final class ActionRunner {
     /// For actions whose effect is seen in the runtime or by a node's own doing, and not in a reply.
     private static final Duration SETTLING = Duration.ofMillis(100);
 
+    /// An action that has run for this long is reported, and no longer keeps the coordinator from reporting.
+    static final Duration SLOW = Duration.ofSeconds(5);
+
+    /// The longest backoff of a refused creation or deletion. Actions that route clients do not back off.
+    static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
+
+    /// @param times how often in a row the action has failed
+    private record Failure(String cause, int times) {}
+
     private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
 
     private final String coordinator;
@@ -34,7 +44,8 @@ final class ActionRunner {
     private final Consumer<Action> worked;
     private final Executor executor;
 
-    private final Set<Action> inFlight = new HashSet<>();
+    private final Map<Action, Instant> inFlight = new HashMap<>();
+    private final Map<Action, Failure> failures = new HashMap<>();
     private final Map<Action, Instant> restingUntil = new HashMap<>();
 
     /// @param news run by the thread of an action that ended, before [#isIdle] can say so: it asks nothing of this
@@ -67,23 +78,42 @@ final class ActionRunner {
     void begin(Action action) {
         synchronized (this) {
             Instant until = restingUntil.get(action);
-            if (inFlight.contains(action) || (until != null && until.isAfter(clock.instant()))) {
+            if (inFlight.containsKey(action) || (until != null && until.isAfter(clock.instant()))) {
                 return;
             }
-            inFlight.add(action);
+            inFlight.put(action, clock.instant().plus(SLOW));
         }
         executor.execute(() -> run(action));
     }
 
+    /// Whether no action is in flight, apart from slow ones.
     synchronized boolean isIdle() {
-        return inFlight.isEmpty();
+        return inFlight.values().stream().noneMatch(clock.instant()::isBefore);
     }
 
-    /// When the first action that rests may be begun again; empty where none rests.
+    /// Returns a message for each of these actions that failed or hangs, and forgets the failures of all others.
+    synchronized List<String> failuresOf(List<Action> wanted) {
+        failures.keySet().retainAll(wanted);
+        List<String> messages = new ArrayList<>();
+        for (Action action : wanted) {
+            Failure failure = failures.get(action);
+            if (failure != null) {
+                messages.add(words(action) + ": " + failure.cause());
+            } else if (!inFlight.getOrDefault(action, Instant.MAX).isAfter(clock.instant())) {
+                messages.add(words(action) + ": no answer from the API server");
+            }
+        }
+        return messages;
+    }
+
+    /// When the first action that rests may be begun again, or one in flight becomes slow; empty for neither.
     synchronized Optional<Instant> nextAwake() {
         Instant now = clock.instant();
         restingUntil.values().removeIf(until -> !until.isAfter(now));
-        return restingUntil.values().stream().min(Instant::compareTo);
+        return Stream.concat(
+                        restingUntil.values().stream(),
+                        inFlight.values().stream().filter(now::isBefore))
+                .min(Instant::compareTo);
     }
 
     private void run(Action action) {
@@ -91,14 +121,14 @@ final class ActionRunner {
         Instant begun = clock.instant();
         try {
             rest = carryOut(action);
+            succeeded(action);
             worked.accept(action);
             if (LOG.isDebugEnabled()) {
                 long millis = Duration.between(begun, clock.instant()).toMillis();
-                LOG.debug("{}: {} took {} ms", runtime.intent().setName(), words(action), millis);
+                LOG.debug("{}: {} took {} ms", runtime.logName(), words(action), millis);
             }
         } catch (RuntimeException failed) {
-            rest = Deadlines.COMMAND_RETRY;
-            LOG.warn("{}: {} did not work: {}", runtime.intent().setName(), words(action), PlainReason.of(failed));
+            rest = failed(action, PlainReason.of(failed));
         } finally {
             synchronized (this) {
                 inFlight.remove(action);
@@ -109,6 +139,23 @@ final class ActionRunner {
                 news.run();
             }
         }
+    }
+
+    private synchronized void succeeded(Action action) {
+        failures.remove(action);
+    }
+
+    /// Logs the failure unless it repeats the previous one.
+    ///
+    /// @return the backoff
+    private synchronized Duration failed(Action action, String cause) {
+        Failure before = failures.getOrDefault(action, new Failure("", 0));
+        failures.put(action, new Failure(cause, before.times() + 1));
+        if (!cause.equals(before.cause())) {
+            LOG.warn("{} {} failed: {}", runtime.logName(), words(action), cause);
+        }
+        boolean backsOff = action instanceof Action.CreateNode || action instanceof Action.DeleteNode;
+        return Deadlines.doubled(Deadlines.COMMAND_RETRY, backsOff ? before.times() : 0, MAX_BACKOFF);
     }
 
     /// @return for how long the same action is not begun again
@@ -162,7 +209,7 @@ final class ActionRunner {
             case Action.CreateNode(String node, var _) -> "creating node " + node;
             case Action.DeleteNode(String node, var _) -> "deleting node " + node;
             case Action.Label(String node, var role) -> "labelling node " + node + " as " + role.word();
-            case Action.LeadClients(String node, long _) -> "leading clients of the master to " + node;
+            case Action.LeadClients(String node, long _) -> "routing the master's Service to " + node;
             case Action.Fence _,
                     Action.Promote _,
                     Action.Follow _,

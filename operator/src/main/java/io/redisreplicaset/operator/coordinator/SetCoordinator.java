@@ -68,6 +68,7 @@ public final class SetCoordinator implements AutoCloseable {
     private final Map<String, LastSeen> lastSeen = new HashMap<>();
     private @Nullable SetIntent lastIntent;
     private volatile @Nullable ClusterView lastView;
+    private List<String> reportedFailures = List.of();
     private boolean hasLooked;
     private boolean hasActedAside;
     private volatile boolean isSettling;
@@ -236,7 +237,12 @@ public final class SetCoordinator implements AutoCloseable {
             Instant nextLook = next.orElse(now.plus(LONGEST_SILENCE));
             boolean isBusy = !actions.isIdle() || record.attempt().isPresent();
             boolean isSoon = !nextLook.isAfter(now.plus(SHORT_WAIT));
-            if (now.isAfter(deadline) || !(isBusy || isSoon || news.isThere())) {
+            // Retries can keep this loop busy until the deadline, and the status must not wait for that.
+            boolean isReportDue =
+                    record.attempt().isEmpty() && !reportedFailures.containsAll(actions.failuresOf(step.actions()));
+            if (now.isAfter(deadline) || isReportDue || !(isBusy || isSoon || news.isThere())) {
+                reportedFailures = actions.failuresOf(step.actions());
+                runtime.actionsFailed(reportedFailures);
                 ClusterView settled = view.with(record);
                 if (advanceChanges(settled)) {
                     runtime.report(settled, step);
@@ -333,7 +339,7 @@ public final class SetCoordinator implements AutoCloseable {
         Instant begun = clock.instant();
         Optional<SetRecord> stored = runtime.save(save.expectedVersion(), save.record(), step);
         long millis = Duration.between(begun, clock.instant()).toMillis();
-        LOG.debug("{}: saving \"{}\" took {} ms", runtime.intent().setName(), step.phaseReason(), millis);
+        LOG.debug("{}: saving \"{}\" took {} ms", runtime.logName(), step.phaseReason(), millis);
         if (stored.isPresent()) {
             SetRecord before = record;
             record = stored.get();

@@ -16,8 +16,8 @@ import javax.net.ssl.SSLContext;
 /// One set where it lives: pods of a cluster, or processes of this machine.
 ///
 /// Methods that change something are called from several threads at once, each may block for as long as its store
-/// takes, and each may be repeated. An exception out of one means "tried, and it did not work": it is logged, and the
-/// step that asked for it comes again.
+/// takes, and each may be repeated. An exception out of one means "tried, and it did not work": it is passed to
+/// [#actionsFailed], and the step that asked for it comes again.
 public interface SetRuntime {
     /// The identity that all nodes of the set were started with.
     String setId();
@@ -89,6 +89,14 @@ public interface SetRuntime {
     /// and a rotation of passwords, the link to a source and its cut-over. Called at the end of each settling, by
     /// the thread that settles.
     default void advanceChanges(ClusterView view) {}
+
+    /// The actions that are still wanted and that failed or hang, each with its cause. Called before each [#report].
+    default void actionsFailed(List<String> failures) {}
+
+    /// The name of the set in log lines; in a cluster it includes the namespace.
+    default String logName() {
+        return intent().setName();
+    }
 
     /// What the set looks like now, for whoever reads its status. Called after each [#advanceChanges], with the same
     /// view. Writes only what differs, and then takes away an annotation that the status says is carried out.

@@ -45,6 +45,10 @@ public final class PlainReason {
     /// `: /10.0.0.1:6379`, `: cache-0/10.0.0.1:6379`: whoever tells the reason has said whom it is about.
     private static final Pattern ADDRESS = Pattern.compile(": [^ ]*/[0-9a-fA-F.:\\[\\]%]+$");
 
+    /// The Kubernetes client wraps the API server's message in the request's URL and a dump of the whole status.
+    private static final Pattern API_MESSAGE = Pattern.compile(
+            "Failure executing: \\w+ at: \\S+ Message: (.*?)\\. Received status: Status\\(", Pattern.DOTALL);
+
     private PlainReason() {}
 
     public static String of(@Nullable Throwable failure) {
@@ -67,6 +71,10 @@ public final class PlainReason {
         Throwable cause = failure.getCause();
         if (message == null || (cause != null && message.equals(cause.toString()))) {
             return of(cause);
+        }
+        Matcher ofApiServer = API_MESSAGE.matcher(message);
+        if (ofApiServer.find()) {
+            return ofApiServer.group(1);
         }
         // The Kubernetes client says what it tried, and leaves the reason to the cause.
         if (cause != null && (message.endsWith(" failed.") || message.equals("An error has occurred."))) {

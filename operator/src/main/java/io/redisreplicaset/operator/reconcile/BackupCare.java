@@ -5,7 +5,6 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.BackupStatus;
 import io.redisreplicaset.operator.api.ConditionType;
-import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
@@ -38,9 +37,10 @@ final class BackupCare {
     /// Never ends the pass: a set is looked after whatever becomes of its backups.
     ///
     /// @return that wait, or the shorter one until the schedule's next time
-    Duration tend(RedisReplicaSet set, Duration wait) {
+    Duration tend(RedisReplicaSet set, Duration wait, Obstacles.Source outcome) {
         BackupPolicy policy = set.getSpec().backup();
         if (policy == null) {
+            outcome.end(List.of());
             return wait;
         }
         Instant now = cluster.wallClock().instant();
@@ -49,8 +49,9 @@ final class BackupCare {
             schedule(policy).flatMap(times -> times.due(set, backups, now)).ifPresent(this::create);
             // One in a pass, which a failover may be waiting behind. Its change brings the next pass.
             unneeded(set, Retention.surplus(set, backups)).ifPresent(backup -> expire(backup, now));
+            outcome.end(List.of());
         } catch (KubernetesClientException refused) {
-            cluster.events().tell(SetReference.of(set), Reason.RECONCILE_FAILED, "Backups: " + PlainReason.of(refused));
+            outcome.end(List.of("Backups: " + PlainReason.of(refused)));
         }
         return schedule(policy)
                 .flatMap(times -> times.after(now))

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +21,8 @@ final class Chore {
     /// The pause after a refusal. A change of the set ends the pause.
     static final Duration RETRY = Duration.ofSeconds(10);
 
-    /// A set has a budget of Events, and those of a failover must find room in it.
-    static final Duration TELL_AGAIN = Duration.ofMinutes(1);
-
     private final InstantSource clock;
-    private final Consumer<String> tell;
+    private final Obstacles.Source outcome;
     private final Runnable wake;
 
     private @Nullable RedisReplicaSet triedFor;
@@ -35,13 +31,12 @@ final class Chore {
     private boolean wakesAtEnd;
     private List<String> refusals = List.of();
     private Instant retryAt = Instant.MIN;
-    private Instant tellAgainAt = Instant.MIN;
 
-    /// @param tell is told each refusal
+    /// @param outcome receives the start and the refusals of each attempt
     /// @param wake is called when work has ended that the pass did not wait for
-    Chore(InstantSource clock, Consumer<String> tell, Runnable wake) {
+    Chore(InstantSource clock, Obstacles.Source outcome, Runnable wake) {
         this.clock = clock;
-        this.tell = tell;
+        this.outcome = outcome;
         this.wake = wake;
     }
 
@@ -57,6 +52,7 @@ final class Chore {
             }
             triedFor = set;
             isRunning = true;
+            outcome.begin();
             wakesAtEnd = isRetry;
             thread = Thread.ofVirtual()
                     .name("chore-" + set.getMetadata().getName())
@@ -69,6 +65,15 @@ final class Chore {
             synchronized (this) {
                 wakesAtEnd = true;
             }
+        }
+    }
+
+    /// Does the work on the caller's thread, for a set that has no master to protect yet. An exception is the caller's.
+    void runNow(RedisReplicaSet set, Supplier<List<String>> work) {
+        List<String> refused = work.get();
+        synchronized (this) {
+            triedFor = set;
+            end(refused);
         }
     }
 
@@ -97,18 +102,15 @@ final class Chore {
         }
     }
 
-    /// @return whether the pass has gone on meanwhile
+    /// @return whether the reconcile has gone on meanwhile, or the status is out of date
     private synchronized boolean end(List<String> refused) {
         Instant now = clock.instant();
-        if (!refused.equals(refusals) || !now.isBefore(tellAgainAt)) {
-            refused.forEach(tell);
-            tellAgainAt = now.plus(TELL_AGAIN);
-        }
+        boolean hasChanged = outcome.record(refused);
         refusals = refused;
         retryAt = now.plus(RETRY);
         endedFor = triedFor;
         isRunning = false;
-        return wakesAtEnd;
+        return wakesAtEnd || hasChanged;
     }
 
     /// Whether a try for this generation of the spec has ended, refused or not.

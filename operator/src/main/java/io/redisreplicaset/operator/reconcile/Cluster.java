@@ -1,9 +1,11 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import java.time.InstantSource;
+import java.util.function.Predicate;
 
 /// What all sets of one operator share.
 ///
@@ -16,6 +18,7 @@ record Cluster(
         SetPods pods,
         NodeClaims claims,
         MasterSlices slices,
+        Predicate<RedisReplicaSet> hasMasterService,
         HostEvents hosts,
         Backups backups,
         SetEvents events,

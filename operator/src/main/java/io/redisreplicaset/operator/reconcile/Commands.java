@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// The annotations that are commands to be carried out once: taken away when that is done, or can't be, with an Event
 /// that says which. Left where they are they would be carried out again after the next failover.
@@ -29,6 +30,7 @@ final class Commands {
     private final KubernetesClient client;
     private final SetEvents events;
     private final OperatorMetrics metrics;
+    private final Map<String, String> refusedRemovals = new TreeMap<>();
     private volatile SwitchoverCommand switchover = SwitchoverCommand.NONE;
 
     Commands(KubernetesClient client, SetEvents events, OperatorMetrics metrics) {
@@ -104,9 +106,16 @@ final class Commands {
         return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(name));
     }
 
-    /// Only with the value that was seen: another one is another command. A refusal is told, and does not end the pass.
+    /// Only with the value that was seen: another one is another command. A refusal does not end the pass.
     void remove(RedisReplicaSet set, String annotation) {
-        tryToRemove(set, annotation).ifPresent(why -> events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, why));
+        tryToRemove(set, annotation).ifPresent(why -> refusedRemovals.put(annotation, why));
+    }
+
+    /// Returns why [#remove] was refused since the last call.
+    List<String> takeRefusals() {
+        List<String> refusals = List.copyOf(refusedRemovals.values());
+        refusedRemovals.clear();
+        return refusals;
     }
 
     /// @return why the API server refuses

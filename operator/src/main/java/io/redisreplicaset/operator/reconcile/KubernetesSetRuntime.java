@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.AcceptedSpecStatus;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.Phase;
@@ -22,8 +23,12 @@ import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PodRevision;
 import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failover.FailoverStep;
+import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.SetJournal;
+import io.redisreplicaset.operator.resource.ConditionReport;
+import io.redisreplicaset.operator.resource.HealthReport;
 import io.redisreplicaset.operator.resource.IntentReader;
+import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.resource.RecordInStatus;
 import io.redisreplicaset.operator.resource.StatusReport;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -41,8 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -53,6 +57,7 @@ import org.slf4j.LoggerFactory;
 /// One set that lives in pods.
 final class KubernetesSetRuntime implements SetRuntime {
     private static final int REPORT_TRIES = 3;
+    private static final String RECONCILING = "reconciling";
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesSetRuntime.class);
 
     private final SetReference reference;
@@ -62,6 +67,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     private final SetHosts hosts;
     private final PodTrial trial;
     private final Chores chores;
+    private final Obstacles obstacles;
+    private final StuckPods stuckPods;
     private final ReachabilityReconciler reachability;
     private final PlacementReconciler placement;
     private final ResourceRequests requests;
@@ -92,19 +99,21 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.cluster = cluster;
         this.volumes = new VolumeCare(cluster);
         this.hosts = new SetHosts(cluster.hosts()::named);
-        Consumer<String> tellFailure = why -> cluster.events().tell(reference, Reason.RECONCILE_FAILED, why);
+        this.store = new SetStore(cluster.client(), reference, cluster.metrics());
+        this.obstacles = new Obstacles(cluster.steadyClock(), this::emitFailure, wake);
+        this.stuckPods =
+                new StuckPods(StuckPods.warningsIn(cluster.client(), reference.namespace()), cluster.wallClock());
         this.trial = new PodTrial(
                 cluster.steadyClock(),
                 Thread.ofVirtual().name("trial-" + set.getMetadata().getName())::start,
-                tellFailure,
+                obstacles.source("trying the next pod in a dry run"),
                 wake);
-        Supplier<Chore> chore = () -> new Chore(cluster.steadyClock(), tellFailure, wake);
+        Function<String, Chore> chore = work -> new Chore(cluster.steadyClock(), obstacles.source(work), wake);
         this.chores = Chores.of(chore);
-        this.reachability = new ReachabilityReconciler(cluster, chore.get());
-        this.placement = new PlacementReconciler(cluster, chore.get());
+        this.reachability = new ReachabilityReconciler(cluster, chore.apply("labelling unreachable pods"));
+        this.placement = new PlacementReconciler(cluster, chore.apply("replacing or moving pods"));
         this.requests = new ResourceRequests(cluster);
         this.tls = new TlsCare(set, cluster);
-        this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.backups = new BackupCare(cluster);
         this.restore = new RestoreCare(cluster);
         this.secrets = secrets;
@@ -140,6 +149,26 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     SetJournal journal() {
         return journal;
+    }
+
+    private void emitFailure(String message) {
+        if (!store.isGone()) {
+            cluster.events().tell(reference, Reason.RECONCILE_FAILED, message);
+        }
+    }
+
+    /// Every status passes through here before it is written.
+    private RedisReplicaSetStatus withHealth(RedisReplicaSetStatus status) {
+        return HealthReport.describe(
+                status, obstacles.current(), cluster.wallClock().instant());
+    }
+
+    Obstacles obstacles() {
+        return obstacles;
+    }
+
+    StuckPods stuckPods() {
+        return stuckPods;
     }
 
     Chores chores() {
@@ -204,7 +233,9 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// The earlier of that moment and the one at which the Secrets, the profile or a chore need a look.
     Instant nextLook(Instant latest) {
         Instant ofWrites = chores.nextLook(trial.nextLook(reachability.nextLook(placement.nextLook(latest))));
-        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(ofWrites))));
+        Instant ofWaits =
+                obstacles.nextLook(stuckPods.nextLook(cluster.steadyClock().instant(), ofWrites));
+        return profiles.nextLook(secrets.nextLook(tls.nextLook(source.nextLook(ofWaits))));
     }
 
     @Override
@@ -298,7 +329,11 @@ final class KubernetesSetRuntime implements SetRuntime {
                 .phaseReason(step.phaseReason())
                 .image(image())
                 .build();
-        Optional<RedisReplicaSet> after = store.replaceStatus(before, withRefusal(status));
+        if (step.phase() == Phase.FAILING_OVER) {
+            status = ConditionReport.withoutMaster(
+                    status, step.phaseReason(), cluster.wallClock().instant());
+        }
+        Optional<RedisReplicaSet> after = store.replaceStatus(before, withHealth(withRefusal(status)));
         after.ifPresent(set -> {
             stored = set;
             AttemptEnd.between(recordOf(before), record)
@@ -359,7 +394,13 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     @Override
     public void tell(Action.Emit event) {
-        cluster.events().tell(reference, event.reason(), event.message(), event.node());
+        if (store.isGone()) {
+            return;
+        }
+        String message = event.reason() == Reason.RECONCILE_FAILED
+                ? Obstacle.of(event.message()).message()
+                : event.message();
+        cluster.events().tell(reference, event.reason(), message, event.node());
         commands.heard(event.reason());
         journal.add(event, cluster.wallClock().instant());
     }
@@ -388,6 +429,55 @@ final class KubernetesSetRuntime implements SetRuntime {
     }
 
     @Override
+    public void actionsFailed(List<String> failures) {
+        obstacles.source("carrying out actions").record(failures);
+    }
+
+    @Override
+    public String logName() {
+        return reference.toString();
+    }
+
+    /// An EndpointSlice without its Service leads nowhere.
+    private ClusterView asClientsSee(ClusterView view) {
+        return cluster.hasMasterService().test(wanted)
+                ? view
+                : new ClusterView(view.record(), view.observed().unrouted(view.now()), view.intent(), view.now());
+    }
+
+    /// Reports the failure that ended a reconcile, unless the set was deleted meanwhile. The status is skipped while
+    /// the API server does not answer.
+    void reconcileFailed(RuntimeException failure) {
+        Obstacles.Source reconcile = obstacles.source(RECONCILING);
+        List<String> why = List.of(PlainReason.of(failure));
+        if (failure instanceof KubernetesClientException unanswered && unanswered.getCode() <= 0) {
+            reconcile.record(why);
+            return;
+        }
+        try {
+            stored = store.read();
+            reconcile.record(why);
+            RedisReplicaSetStatus status = stored.getStatus();
+            if (status.epoch() == 0 && status.phase() != Phase.INVALID) {
+                status = status.toBuilder()
+                        .observedGeneration(wanted.getMetadata().getGeneration())
+                        .phase(Phase.CREATING)
+                        .build();
+            }
+            status = withHealth(status);
+            if (!status.equals(stored.getStatus())) {
+                stored = store.replaceStatus(stored, status).orElse(stored);
+            }
+        } catch (KubernetesClientException | IllegalStateException unwritable) {
+            reconcile.record(why);
+        }
+    }
+
+    void reconcileSucceeded() {
+        obstacles.source(RECONCILING).end(List.of());
+    }
+
+    @Override
     public void report(ClusterView view, FailoverStep step) {
         RedisReplicaSet judged = wanted;
         RedisReplicaSet annotated = stored;
@@ -397,7 +487,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         for (int tries = 0; tries < REPORT_TRIES; tries++) {
             RedisReplicaSetStatus status = StatusReport.of(
                             stored.getStatus(),
-                            view,
+                            asClientsSee(view),
                             step,
                             judged.getMetadata().getGeneration(),
                             Labels.selectorText(reference.name()))
@@ -409,7 +499,7 @@ final class KubernetesSetRuntime implements SetRuntime {
             status = tls.describe(judged, volumes.see(judged, view, status));
             status = backups.describe(judged, restore.describe(judged, status));
             status = placement.describe(requests.describe(judged, status));
-            status = withRefusal(sourced.describe().apply(status));
+            status = withHealth(withRefusal(sourced.describe().apply(status)));
             if (status.equals(stored.getStatus())) {
                 break;
             }
@@ -429,7 +519,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// Writes what is to be read of a set that is not looked after.
     void reportAside(UnaryOperator<RedisReplicaSetStatus> change, Phase phase) {
         stored = store.read();
-        RedisReplicaSetStatus status = change.apply(stored.getStatus());
+        RedisReplicaSetStatus status = withHealth(change.apply(stored.getStatus()));
         if (!status.equals(stored.getStatus())) {
             stored = store.replaceStatus(stored, status).orElse(stored);
         }

@@ -6,10 +6,10 @@ import io.redisreplicaset.operator.topology.UpdatePace.Hold;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +32,18 @@ final class PodTrial {
 
     private final InstantSource clock;
     private final Executor executor;
-    private final Consumer<String> tell;
+    private final Obstacles.Source outcome;
     private final Runnable wake;
     private volatile @Nullable Question question;
     private volatile @Nullable Answer answer;
     private volatile boolean isAsking;
 
-    /// @param tell is told each new refusal
+    /// @param outcome receives the start and the refusal of each dry run
     /// @param wake is called when an answer has come
-    PodTrial(InstantSource clock, Executor executor, Consumer<String> tell, Runnable wake) {
+    PodTrial(InstantSource clock, Executor executor, Obstacles.Source outcome, Runnable wake) {
         this.clock = clock;
         this.executor = executor;
-        this.tell = tell;
+        this.outcome = outcome;
         this.wake = wake;
     }
 
@@ -51,6 +51,7 @@ final class PodTrial {
     void rest() {
         question = null;
         answer = null;
+        outcome.record(List.of());
     }
 
     /// Returns at once.
@@ -67,6 +68,7 @@ final class PodTrial {
                 .isPresent();
         if (!isAnswered) {
             isAsking = true;
+            outcome.begin();
             executor.execute(() -> ask(present, dryRun));
         }
     }
@@ -74,8 +76,7 @@ final class PodTrial {
     private void ask(Question asked, Supplier<Optional<String>> dryRun) {
         try {
             Optional<String> refusal = refusalBy(dryRun);
-            Optional<String> told = Optional.ofNullable(answer).flatMap(Answer::refusal);
-            refusal.filter(_ -> !refusal.equals(told)).ifPresent(tell);
+            outcome.record(refusal.stream().toList());
             answer = new Answer(asked, refusal, clock.instant());
         } finally {
             isAsking = false;

@@ -49,6 +49,8 @@ final class SetPods {
     }
 
     /// One that exists is left as it is.
+    ///
+    /// @throws IllegalStateException a pod with another owner has its name
     void create(Pod pod) {
         try {
             Pod created = client.resource(PodIds.fitted(client, pod)).create();
@@ -57,6 +59,15 @@ final class SetPods {
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw refused;
+            }
+            Pod present = client.resource(pod).get();
+            if (present != null && !present.isMarkedForDeletion()) {
+                String setUid =
+                        pod.getMetadata().getOwnerReferences().getFirst().getUid();
+                if (!present.hasOwnerReferenceFor(setUid)) {
+                    throw new IllegalStateException(
+                            "Pod " + pod.getMetadata().getName() + " exists and is not this set's", refused);
+                }
             }
         }
     }

@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
-import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -17,14 +16,13 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.api.SpecRules;
 import io.redisreplicaset.operator.desired.GracePeriod;
+import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeImage;
 import io.redisreplicaset.operator.desired.TlsSetup;
-import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.page.ShownSet;
 import io.redisreplicaset.operator.resource.ConditionReport;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
-import io.redisreplicaset.operator.telemetry.SetReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One pass over one set: refuse it, or leave it alone, or bring it where it should be. A standby operator only
@@ -113,6 +110,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 pods,
                 claims,
                 slices,
+                set -> sources.services.get(masterService(set)).isPresent(),
                 sources.hosts,
                 backups,
                 events,
@@ -126,6 +124,12 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         List<EventSource<?, RedisReplicaSet>> all = new ArrayList<>(sources.all());
         all.add(backups.cache());
         return all;
+    }
+
+    private static ResourceID masterService(RedisReplicaSet set) {
+        return new ResourceID(
+                Names.masterService(set.getMetadata().getName()),
+                set.getMetadata().getNamespace());
     }
 
     @Override
@@ -145,12 +149,26 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             if (hasBegun(set)) {
                 watched.guard().arm();
             }
-            Duration wait = leads.getAsBoolean() ? pass(watched, set, here) : standBy(watched, set);
+            Duration wait = leads.getAsBoolean() ? lead(watched, set, here) : standBy(watched, set);
             watched.guard().disarm();
             outcome = "done";
             return UpdateControl.<RedisReplicaSet>noUpdate().rescheduleAfter(wait.toMillis());
         } finally {
             metrics.reconciled(outcome, Duration.between(begin, steadyClock.instant()));
+        }
+    }
+
+    /// A leader's pass. Its failure reaches the status, and the framework retries it.
+    private Duration lead(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
+        try {
+            Duration wait = pass(watched, set, here);
+            watched.runtime().reconcileSucceeded();
+            return wait;
+        } catch (RuntimeException failed) {
+            if (leads.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+                watched.runtime().reconcileFailed(failed);
+            }
+            throw failed;
         }
     }
 
@@ -181,7 +199,12 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             events.tell(watched.reference(), Reason.RESUMED, "The operator looks after the set again");
         }
         Duration wait = settle(watched, set, here);
-        return watched.runtime().backups().tend(watched.runtime().stored(), wait);
+        return watched.runtime()
+                .backups()
+                .tend(
+                        watched.runtime().stored(),
+                        wait,
+                        watched.runtime().obstacles().source("scheduling backups"));
     }
 
     /// A standby's pass. It writes nothing and emits no Event.
@@ -238,6 +261,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         Instant next = watched.runtime().nextLook(watched.coordinator().settle());
         Instant now = steadyClock.instant();
         watched.commands().settle(set, watched.runtime().stored().getStatus(), now);
+        watched.runtime()
+                .obstacles()
+                .source("removing finished commands")
+                .end(watched.commands().takeRefusals());
         watched.runtime().volumes().grow(set);
         watched.snapshots().tend(set, watched.coordinator().glance());
         if (set.getSpec().hibernated()) {
@@ -251,22 +278,28 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
 
     /// What comes before the coordinator's step. Once the set has begun, no write that is refused here ends the pass.
     private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
-        Consumer<String> tell = why -> events.tell(watched.reference(), Reason.RECONCILE_FAILED, why);
+        Obstacles obstacles = watched.runtime().obstacles();
         Chores chores = watched.runtime().chores();
         chores.annotations().run(set, () -> watched.commands().refuse(set));
         if (hasBegun(set)) {
             chores.children().run(set, () -> here.children().apply(set));
         } else {
             // No pod is made before its account, nor behind somebody else's Service.
-            here.children().apply(set).forEach(tell);
+            chores.children().runNow(set, () -> here.children().apply(set));
         }
-        watched.secrets().refresh(set).forEach(tell);
+        obstacles.source("reading Secrets").record(watched.secrets().refresh(set));
         watched.secrets().announce(here.children().outsideAddress(set));
         watched.runtime().tls().refresh(set);
         chores.claims().run(set, () -> here.cluster().claims().tend(set));
         String image = watched.runtime().image();
         TlsSetup tls = watched.runtime().tls().setup(set);
         chores.pods().run(set, () -> here.care().tend(set, image, tls, watched.troubles()));
+        chores.stuckPods()
+                .run(
+                        set,
+                        () -> watched.runtime()
+                                .stuckPods()
+                                .find(here.cluster().pods().of(set)));
         watched.runtime().chooseDefaultResources();
         watched.runtime().tryPod();
     }
@@ -325,16 +358,6 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                                 .condition(ConditionReport.paused(true, now, generation))
                                 .build(),
                         Phase.PAUSED);
-    }
-
-    @Override
-    public ErrorStatusUpdateControl<RedisReplicaSet> updateErrorStatus(
-            RedisReplicaSet set, Context<RedisReplicaSet> context, Exception failure) {
-        // Interrupted is how a pass ends when the operator does.
-        if (leads.getAsBoolean() && !(failure instanceof InterruptedException)) {
-            events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, PlainReason.of(failure));
-        }
-        return ErrorStatusUpdateControl.defaultErrorProcessing();
     }
 
     /// The sets that are looked after, for the page. Any thread may ask.

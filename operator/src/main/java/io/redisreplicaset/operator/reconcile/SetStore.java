@@ -15,6 +15,8 @@ final class SetStore {
     private final SetReference reference;
     private final OperatorMetrics metrics;
 
+    private volatile boolean isGone;
+
     SetStore(KubernetesClient client, SetReference reference, OperatorMetrics metrics) {
         this.client = client;
         this.reference = reference;
@@ -30,9 +32,16 @@ final class SetStore {
                 .withName(reference.name())
                 .get();
         if (set == null || !reference.uid().equals(set.getMetadata().getUid())) {
+            isGone = true;
             throw new IllegalStateException("the set is gone");
         }
+        isGone = set.isMarkedForDeletion();
         return set;
+    }
+
+    /// Whether a request has shown that the set is deleted or being deleted. The informer learns that later.
+    boolean isGone() {
+        return isGone;
     }
 
     /// Replaces the status, if nothing of the set was changed since.
@@ -52,6 +61,7 @@ final class SetStore {
             if (refused.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return Optional.empty();
             }
+            isGone = refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
             throw refused;
         }
     }

@@ -69,6 +69,7 @@ final class WatchedSet implements AutoCloseable {
 
     /// Prepares a reconcile of a standby: it exports no metrics of the set, and what it read as the leader goes stale.
     void standBy() {
+        runtime.obstacles().clear();
         snapshots.cancel();
         secrets.expire();
         runtime.tls().expire();
@@ -173,6 +174,7 @@ final class WatchedSet implements AutoCloseable {
 
     /// Looks away: no connection to any node is left.
     void rest() {
+        runtime.obstacles().clear();
         standby.reset();
         snapshots.cancel();
         SetCoordinator present = coordinator;

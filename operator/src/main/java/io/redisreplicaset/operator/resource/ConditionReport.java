@@ -5,13 +5,18 @@ import io.redisreplicaset.operator.api.ConditionType;
 import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
 import io.redisreplicaset.operator.api.SetCondition;
+import io.redisreplicaset.operator.api.StatusBuilder;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Attempt;
 import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.MasterEndpoint;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
 import io.redisreplicaset.operator.topology.Reachability;
+import io.redisreplicaset.operator.topology.Voter;
 import io.redisreplicaset.operator.topology.VoterGroup;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +63,17 @@ public final class ConditionReport {
                 ConditionType.ACCEPTED, ConditionStatus.FALSE, Reason.SPEC_REJECTED.word(), message, now, generation);
     }
 
+    /// The status with `Ready` and `MasterAvailable` false, for the writes of an election. The full report follows only
+    /// when the election has ended.
+    public static RedisReplicaSetStatus withoutMaster(RedisReplicaSetStatus status, String why, Instant now) {
+        StatusBuilder builder = status.toBuilder();
+        for (ConditionType type : List.of(ConditionType.READY, ConditionType.MASTER_AVAILABLE)) {
+            builder.condition(
+                    new SetCondition(type, ConditionStatus.FALSE, NO_MASTER, why, now, status.observedGeneration()));
+        }
+        return builder.build();
+    }
+
     public static SetCondition paused(boolean isPaused, Instant now, long generation) {
         return new SetCondition(
                 ConditionType.PAUSED,
@@ -83,6 +99,9 @@ public final class ConditionReport {
         if (ready < wanted) {
             return condition(ConditionType.READY, false, "NodesNotReady", count + StatusReport.troubles(view));
         }
+        if (isUnrouted()) {
+            return unrouted(ConditionType.READY);
+        }
         boolean holds = view.servingMaster().isPresent();
         return condition(
                 ConditionType.READY,
@@ -97,6 +116,9 @@ public final class ConditionReport {
         if (master.isEmpty()) {
             String message = name.isEmpty() ? "The set has no master yet" : name + " does not serve as master";
             return condition(ConditionType.MASTER_AVAILABLE, false, NO_MASTER, message + ": " + step.phaseReason());
+        }
+        if (isUnrouted()) {
+            return unrouted(ConditionType.MASTER_AVAILABLE);
         }
         if (!master.get().hasHealthyDisk()) {
             return condition(
@@ -123,6 +145,25 @@ public final class ConditionReport {
                         ? name + " is master of epoch " + master.get().epoch()
                         : name + " is master of epoch " + master.get().epoch()
                                 + " and takes no writes: it hears no majority of the set");
+    }
+
+    /// A master serves, and the Service does not lead to it. A switchover moves the endpoint to its target ahead of
+    /// the promotion, and the target forwards clients to the master until then.
+    private boolean isUnrouted() {
+        Optional<String> target =
+                view.record().attempt().flatMap(Attempt::target).map(Voter::name);
+        return view.servingMaster().isPresent()
+                && view.observed()
+                        .endpoint()
+                        .map(MasterEndpoint::node)
+                        .filter(node -> !view.record().isMaster(node) && !target.equals(Optional.of(node)))
+                        .isPresent();
+    }
+
+    private SetCondition unrouted(ConditionType type) {
+        String master = view.record().master().orElseThrow().node().name();
+        String message = master + " is master, but the Service does not lead to it: see the condition Obstructed";
+        return condition(type, false, "ServiceNotRouted", message);
     }
 
     private SetCondition replicationHealthy() {

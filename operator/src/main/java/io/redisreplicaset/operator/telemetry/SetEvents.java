@@ -1,20 +1,26 @@
 package io.redisreplicaset.operator.telemetry;
 
 import io.redisreplicaset.operator.api.Reason;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /// Where everything that a user should hear of is told. Never fails, never blocks; any thread may call.
 public final class SetEvents {
     private final EventRecorder recorder;
     private final OperatorMetrics metrics;
+    private final RepeatLimit failures;
 
-    public SetEvents(EventRecorder recorder, OperatorMetrics metrics) {
+    public SetEvents(EventRecorder recorder, OperatorMetrics metrics, InstantSource steadyClock) {
+        this.failures = new RepeatLimit(steadyClock);
         this.recorder = recorder;
         this.metrics = metrics;
     }
 
     /// @param node the node that it is about, if it is about one
     public void tell(SetReference set, Reason reason, String message, Optional<String> node) {
+        if (reason == Reason.RECONCILE_FAILED && !failures.allows(set, message)) {
+            return;
+        }
         SetLog.write(set.toString(), reason, message);
         metrics.told(reason);
         recorder.record(set, reason, message, node);

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.topology;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,11 @@ public record ObservedSet(List<ObservedNode> nodes, Optional<MasterEndpoint> end
 
     public ObservedSet on(Hosts known) {
         return new ObservedSet(nodes, endpoint, known);
+    }
+
+    /// The same data nodes, with a master Service that leads to none of them.
+    public ObservedSet unrouted(Instant now) {
+        return new ObservedSet(nodes, Optional.of(new MasterEndpoint("", now)), hosts);
     }
 
     public Optional<ObservedNode> node(String name) {

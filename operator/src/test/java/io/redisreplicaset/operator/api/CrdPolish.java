@@ -47,6 +47,8 @@ final class CrdPolish {
         ownedKeys((ArrayNode) properties.at("/spec/x-kubernetes-validations"));
         schema((ObjectNode) properties.get("status"), RedisReplicaSetStatus.class);
         describe((ObjectNode) properties.get("status"), "What the operator knows and remembers.");
+        // kstatus takes an object without any status for ready.
+        ((ObjectNode) properties.get("status")).putObject("default").put("observedGeneration", 0);
         return crd;
     }
 

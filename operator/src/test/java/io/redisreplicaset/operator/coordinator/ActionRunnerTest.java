@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.resource.Scene;
 import io.redisreplicaset.operator.topology.Action;
 import java.time.Duration;
@@ -40,6 +41,36 @@ final class ActionRunnerTest {
             ended::release,
             _ -> {},
             ActionRunner.ofThreads(runtime));
+
+    @Test
+    void a_failure_is_reported_until_the_action_succeeds_or_is_no_longer_wanted() {
+        fails = true;
+        run(LABEL_ONE);
+        run(LABEL_TWO);
+        assertThat(actions.failuresOf(List.of(LABEL_ONE))).containsExactly("labelling node cache-1 as master: no");
+
+        fails = false;
+        clock.pass(Duration.ofSeconds(1));
+        run(LABEL_ONE);
+
+        assertThat(actions.failuresOf(List.of(LABEL_ONE, LABEL_TWO))).isEmpty();
+    }
+
+    @Test
+    void an_action_that_hangs_is_reported_and_no_longer_waited_for() {
+        actions.begin(LABEL_ONE);
+        begun.acquireUninterruptibly();
+        assertThat(actions.failuresOf(List.of(LABEL_ONE))).isEmpty();
+        assertThat(actions.nextAwake()).contains(Scene.NOW.plus(ActionRunner.SLOW));
+
+        clock.pass(ActionRunner.SLOW);
+
+        assertThat(actions.isIdle()).isTrue();
+        assertThat(actions.failuresOf(List.of(LABEL_ONE)))
+                .map(failure -> Obstacle.of(failure).cause())
+                .containsExactly(Obstacle.Cause.API_UNAVAILABLE);
+        end(1);
+    }
 
     @Test
     void an_action_that_is_under_way_is_not_begun_again() {

@@ -63,6 +63,14 @@ final class PlainReasonTest {
     }
 
     @Test
+    void a_refusal_of_the_api_server_is_its_message_alone() {
+        String wrapped = "Failure executing: PUT at: https://10.96.0.1/api/v1/pods/a. Message: pods \"a\" is forbidden."
+                + " Received status: Status(apiVersion=v1, code=403).";
+
+        assertThat(PlainReason.of(new IllegalStateException(wrapped))).isEqualTo("pods \"a\" is forbidden");
+    }
+
+    @Test
     void has_a_word_for_nothing_at_all() {
         assertThat(PlainReason.of(null)).isEqualTo("No reason was given");
     }

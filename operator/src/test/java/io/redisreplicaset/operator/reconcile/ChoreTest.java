@@ -19,7 +19,8 @@ final class ChoreTest {
     private final AtomicInteger wakes = new AtomicInteger();
     private final AtomicInteger tries = new AtomicInteger();
     private volatile Instant now = Instant.EPOCH;
-    private final Chore chore = new Chore(() -> now, told::add, wakes::incrementAndGet);
+    private final Chore chore =
+            new Chore(() -> now, new Obstacles(() -> now, told::add, () -> {}).source("work"), wakes::incrementAndGet);
 
     @Test
     void work_that_hangs_is_left_behind_is_not_begun_twice_and_asks_for_a_pass_at_its_end()
@@ -39,17 +40,14 @@ final class ChoreTest {
     }
 
     @Test
-    void refused_work_is_tried_again_after_a_pause_and_told_again_after_a_longer_one() throws InterruptedException {
+    void refused_work_is_tried_again_after_a_pause_and_reported_each_time() throws InterruptedException {
         runAfter(Duration.ZERO, set(1));
         runAfter(Chore.RETRY.minusSeconds(1), set(1));
         assertThat(tries).hasValue(1);
 
         runAfter(Duration.ofSeconds(1), set(1));
         assertThat(tries).hasValue(2);
-        assertThat(told).containsExactly("denied");
-
-        runAfter(Chore.TELL_AGAIN, set(1));
-        assertThat(told).containsExactly("denied", "denied");
+        assertThat(told).hasSize(2).allMatch(message -> message.startsWith("denied. "));
     }
 
     @Test

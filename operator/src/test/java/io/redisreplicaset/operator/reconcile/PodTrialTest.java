@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.topology.SetSketch;
 import io.redisreplicaset.operator.topology.UpdatePace.Hold;
 import java.time.Instant;
@@ -20,10 +21,18 @@ final class PodTrialTest {
     private final SetSketch set = SetSketch.running(3);
     private final Queue<Runnable> underWay = new ArrayDeque<>();
     private final List<String> heard = new ArrayList<>();
-    private final PodTrial trial = new PodTrial(() -> set.now, underWay::add, heard::add, () -> heard.add("wake"));
+    private final PodTrial trial = new PodTrial(
+            () -> set.now,
+            underWay::add,
+            new Obstacles(() -> set.now, heard::add, () -> {}).source("trial"),
+            () -> heard.add("wake"));
 
     private void run(Optional<String> answer, String... pods) {
         trial.run(new PodTrial.Question(set.revision, Set.of(pods)), () -> answer);
+    }
+
+    private static String reported(String refusal) {
+        return Obstacle.of(refusal).message();
     }
 
     private void answer() {
@@ -51,7 +60,7 @@ final class PodTrialTest {
     }
 
     @Test
-    void a_refusal_is_told_once_and_tried_again_a_while_after_it_came() {
+    void a_refusal_is_reported_and_tried_again_a_while_after_it_came() {
         run(REFUSED);
         set.later(PodTrial.RETRY.multipliedBy(2));
         answer();
@@ -65,7 +74,7 @@ final class PodTrialTest {
         assertThat(trial.nextLook(Instant.MAX)).isEqualTo(Instant.MAX);
         answer();
 
-        assertThat(heard).containsExactly("no", "wake", "wake");
+        assertThat(heard).containsExactly(reported("no"), "wake", reported("no"), "wake");
     }
 
     @Test
@@ -107,6 +116,6 @@ final class PodTrialTest {
         });
         answer();
 
-        assertThat(heard).containsExactly("it could not be tried: broken", "wake");
+        assertThat(heard).containsExactly(reported("it could not be tried: broken"), "wake");
     }
 }

@@ -11,6 +11,9 @@ import io.redisreplicaset.operator.api.SetCondition;
 import io.redisreplicaset.operator.failover.CoordinatorMemory;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.MasterEndpoint;
+import io.redisreplicaset.operator.topology.ObservedSet;
 import io.redisreplicaset.operator.topology.SetRecord;
 import io.redisreplicaset.operator.topology.VoterGroup;
 import java.util.List;
@@ -18,6 +21,21 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ConditionReportTest {
+    @Test
+    void a_master_that_the_service_does_not_lead_to_is_not_available() {
+        ClusterView view = Scene.atRest().view();
+        for (String endpoint : List.of("", "cache-1", "cache-0")) {
+            ObservedSet observed =
+                    new ObservedSet(view.observed().nodes(), Optional.of(new MasterEndpoint(endpoint, view.now())));
+            Scene scene = new Scene(new ClusterView(view.record(), observed, view.intent(), view.now()));
+
+            for (ConditionType type : List.of(ConditionType.READY, ConditionType.MASTER_AVAILABLE)) {
+                assertThat(line(scene, type))
+                        .contains(endpoint.equals("cache-0") ? " True " : " False ServiceNotRouted: ");
+            }
+        }
+    }
+
     @Test
     void of_a_set_at_rest_everything_good_holds_and_nothing_bad() {
         assertThat(lines(Scene.atRest())).containsExactly("""

@@ -1,0 +1,117 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.redisreplicaset.operator.resource.Obstacle;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Everything that currently fails or hangs for one set. Each kind of work reports its latest outcome through a
+/// [Source]; this class turns that into Events, and the status is written from [#current]. Any thread may call.
+final class Obstacles {
+    /// Work that has run for this long counts as an obstacle.
+    static final Duration SLOW = Duration.ofSeconds(5);
+
+    private final InstantSource clock;
+    private final Consumer<String> emit;
+    private final Runnable wake;
+    private final Map<String, Source> sources = new TreeMap<>();
+
+    /// @param emit receives the message of each obstacle at each attempt, and limits the rate itself
+    /// @param wake requests a reconcile, because the status is out of date
+    Obstacles(InstantSource clock, Consumer<String> emit, Runnable wake) {
+        this.clock = clock;
+        this.emit = emit;
+        this.wake = wake;
+    }
+
+    /// One kind of work, of which one attempt runs at a time.
+    final class Source {
+        private final String work;
+        private List<Obstacle> failures = List.of();
+        private Optional<Instant> slowAt = Optional.empty();
+
+        private Source(String work) {
+            this.work = work;
+        }
+
+        /// Starts the clock of an attempt that runs on another thread than the reconcile.
+        void begin() {
+            synchronized (Obstacles.this) {
+                slowAt = Optional.of(clock.instant().plus(SLOW));
+            }
+        }
+
+        /// Replaces the failures of the previous attempt.
+        void end(List<String> messages) {
+            if (record(messages)) {
+                wake.run();
+            }
+        }
+
+        /// As [#end], for a caller that writes the status next.
+        ///
+        /// @return whether the obstacles changed
+        boolean record(List<String> messages) {
+            List<Obstacle> latest = messages.stream().map(Obstacle::of).toList();
+            latest.forEach(obstacle -> emit.accept(obstacle.message()));
+            synchronized (Obstacles.this) {
+                boolean hasChanged = !latest.equals(obstacles(clock.instant()));
+                failures = latest;
+                slowAt = Optional.empty();
+                return hasChanged;
+            }
+        }
+
+        /// A retry that hangs keeps the previous failure, which says more.
+        private List<Obstacle> obstacles(Instant now) {
+            return hangs(now) ? List.of(Obstacle.of(work + ": " + Obstacle.NO_ANSWER)) : failures;
+        }
+
+        private boolean hangs(Instant now) {
+            return failures.isEmpty() && slowAt.filter(at -> !at.isAfter(now)).isPresent();
+        }
+    }
+
+    /// @param work what the source does, such as `updating pods`. The same text returns the same source
+    synchronized Source source(String work) {
+        return sources.computeIfAbsent(work, Source::new);
+    }
+
+    /// Also emits those that hang, since they have no end at which to do that.
+    synchronized List<Obstacle> current() {
+        Instant now = clock.instant();
+        List<Obstacle> all = new ArrayList<>();
+        for (Source source : sources.values()) {
+            List<Obstacle> own = source.obstacles(now);
+            if (source.hangs(now)) {
+                emit.accept(own.getFirst().message());
+            }
+            all.addAll(own);
+        }
+        return all;
+    }
+
+    /// Forgets all failures, because the operator has stopped working on the set.
+    synchronized void clear() {
+        for (Source source : sources.values()) {
+            source.failures = List.of();
+            source.slowAt = Optional.empty();
+        }
+    }
+
+    /// The earlier of that moment and the one at which running work becomes slow.
+    synchronized Instant nextLook(Instant latest) {
+        return sources.values().stream()
+                .flatMap(source -> source.slowAt.stream())
+                .filter(at -> at.isAfter(clock.instant()) && at.isBefore(latest))
+                .min(Comparator.naturalOrder())
+                .orElse(latest);
+    }
+}

@@ -1,0 +1,129 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds out why a pod stays in `Pending`, `ContainerCreating` or `Terminating`. A volume that cannot be provisioned,
+/// attached or mounted leaves no trace in the pod's status, only in Events, which are read for such pods alone.
+///
+/// Runs in a [Chore], so one thread at a time.
+final class StuckPods {
+    /// The age from which a pod's warnings are read, and the interval between two reads.
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /// The age from which a pod is reported without any warning. Image pulls and attachments take a while.
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /// Returns the warnings about the object of that kind and name in the set's namespace.
+    interface Warnings {
+        List<Event> about(String kind, String name);
+    }
+
+    private final Warnings warnings;
+    private final InstantSource wallClock;
+    private volatile Set<String> suspects = Set.of();
+    private List<String> found = List.of();
+    private Instant rereadAt = Instant.MIN;
+
+    StuckPods(Warnings warnings, InstantSource wallClock) {
+        this.warnings = warnings;
+        this.wallClock = wallClock;
+    }
+
+    static Warnings warningsIn(KubernetesClient client, String namespace) {
+        return (kind, name) -> client.v1()
+                .events()
+                .inNamespace(namespace)
+                .withFields(Map.of("type", "Warning", "involvedObject.kind", kind, "involvedObject.name", name))
+                .list()
+                .getItems();
+    }
+
+    /// Returns one message for each pod that is stuck.
+    List<String> find(List<Pod> pods) {
+        Instant now = wallClock.instant();
+        List<Pod> waiting =
+                pods.stream().filter(pod -> isStarting(pod) || isHeld(pod)).toList();
+        Set<String> uids =
+                waiting.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+        if (!uids.equals(suspects) || !now.isBefore(rereadAt)) {
+            suspects = uids;
+            found = waiting.stream()
+                    .flatMap(pod -> (isHeld(pod) ? whyHeld(pod, now) : whyNotStarted(pod, now)).stream())
+                    .sorted()
+                    .toList();
+            rereadAt = now.plus(INTERVAL);
+        }
+        return found;
+    }
+
+    /// The earlier of that moment and the next read. Any thread may ask.
+    Instant nextLook(Instant now, Instant latest) {
+        return !suspects.isEmpty() && now.plus(INTERVAL).isBefore(latest) ? now.plus(INTERVAL) : latest;
+    }
+
+    /// No container of it has run or failed yet.
+    private static boolean isStarting(Pod pod) {
+        PodStatus status = pod.getStatus();
+        return status != null
+                && !pod.isMarkedForDeletion()
+                && "Pending".equals(status.getPhase())
+                && Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                        .allMatch(PodTrouble::isBeingCreated);
+    }
+
+    private static boolean isHeld(Pod pod) {
+        return pod.isMarkedForDeletion() && !pod.getFinalizers().isEmpty();
+    }
+
+    private static Optional<String> whyHeld(Pod pod, Instant now) {
+        Instant due = Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(INTERVAL);
+        return Optional.of("Pod " + pod.getMetadata().getName() + " is not deleted: it waits for the finalizers "
+                        + String.join(", ", pod.getFinalizers()))
+                .filter(_ -> !now.isBefore(due));
+    }
+
+    private Optional<String> whyNotStarted(Pod pod, Instant now) {
+        Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
+        if (now.isBefore(created.plus(INTERVAL))) {
+            return Optional.empty();
+        }
+        String name = pod.getMetadata().getName();
+        // A PVC is provisioned before its pod is bound; afterwards its warnings are out of date.
+        Stream<Event> events = pod.getSpec().getNodeName() == null
+                ? NodeVolumes.mountedBy(pod).stream()
+                        .flatMap(pvc -> warnings.about("PersistentVolumeClaim", pvc).stream())
+                        .filter(event -> !lastSeen(event).isBefore(created))
+                : warnings.about("Pod", name).stream()
+                        .filter(event -> pod.getMetadata()
+                                .getUid()
+                                .equals(event.getInvolvedObject().getUid()))
+                        .filter(event -> !"FailedScheduling".equals(event.getReason()));
+        boolean isOverdue =
+                !now.isBefore(created.plus(PATIENCE)) && PodTrouble.of(pod).isEmpty();
+        return events.max(Comparator.comparing(StuckPods::lastSeen))
+                .map(event -> event.getReason() + ": " + event.getMessage())
+                .or(() -> Optional.of("no container has started after " + PATIENCE.toMinutes() + " minutes")
+                        .filter(_ -> isOverdue))
+                .map(why -> "Pod " + name + " does not start: " + why);
+    }
+
+    private static Instant lastSeen(Event event) {
+        return Instant.parse(Objects.requireNonNullElse(
+                event.getLastTimestamp(), event.getMetadata().getCreationTimestamp()));
+    }
+}

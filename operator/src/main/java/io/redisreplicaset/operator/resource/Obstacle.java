@@ -1,0 +1,96 @@
+package io.redisreplicaset.operator.resource;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Something that the operator tried or waits for and that does not go through. Pure.
+///
+/// The cause is read from the text, because the API server answers 403 or 422 for most of them alike.
+///
+/// @param failure what was tried and the answer, such as `creating node cache-0: exceeded quota`
+public record Obstacle(Cause cause, String failure) {
+    /// Leaves room for the remedy in an Event or a condition, which hold 1,024 characters.
+    static final int MAX_FAILURE_CHARS = 600;
+
+    /// The failure of a request that hangs.
+    public static final String NO_ANSWER = "no answer from the API server";
+
+    /// The first cause whose pattern occurs in the failure applies.
+    public enum Cause {
+        ENDPOINT_RESTRICTED(
+                "EndpointRestricted",
+                true,
+                "endpoint address \\S+ is not allowed|endpointslices/restricted",
+                "Let the operator create endpointslices/restricted in discovery.k8s.io"),
+        QUOTA_EXCEEDED(
+                "QuotaExceeded", true, "(exceeded|failed) quota", "Raise the ResourceQuota, or fit the spec to it"),
+        LIMIT_RANGE(
+                "LimitRangeViolated",
+                true,
+                "(usage|ratio) per (Container|Pod|PersistentVolumeClaim)",
+                "Fit the spec to the namespace's LimitRange"),
+        ADMISSION_DENIED(
+                "AdmissionDenied",
+                true,
+                "denied (the )?request|violates PodSecurity|security context constraint",
+                "Change the spec to satisfy the admission policy, or exempt the set from it"),
+        FORBIDDEN(
+                "Forbidden",
+                true,
+                "cannot \\w+ resource",
+                "Grant this to the operator's ServiceAccount; its release's RBAC manifests do"),
+        WEBHOOK_FAILING("WebhookFailing", false, "failed calling webhook", "Repair or remove the admission webhook"),
+        API_UNAVAILABLE(
+                "ApiUnavailable",
+                false,
+                NO_ANSWER + "|Connection (refused|timed out|closed|reset)|request timed out",
+                "Check the API server and its admission webhooks"),
+        NAME_CONFLICT("NameConflict", false, "is not this set's", "Delete that object, or give the set another name"),
+        SECRET_INVALID("SecretInvalid", false, "^Secret \\S+( has no key|\\]: )", "Create or correct the Secret"),
+        VOLUME_UNAVAILABLE(
+                "VolumeUnavailable",
+                false,
+                "FailedAttachVolume|FailedMount|FailedMapVolume|ProvisioningFailed|FailedBinding",
+                "Check the volume, its StorageClass and its CSI driver"),
+        POD_STUCK("PodStuck", false, "^Pod \\S+ (does not start|is not deleted)", "See kubectl describe pod"),
+        OBJECT_INVALID("ObjectInvalid", true, " is invalid: ", "Correct the field of the spec that this comes from"),
+        OTHER("ActionFailed", false, "", "The operator keeps retrying");
+
+        private final String reason;
+        private final boolean isRefusal;
+        private final Pattern pattern;
+        private final String remedy;
+
+        Cause(String reason, boolean isRefusal, String pattern, String remedy) {
+            this.reason = reason;
+            this.isRefusal = isRefusal;
+            this.pattern = Pattern.compile(pattern);
+            this.remedy = remedy;
+        }
+
+        /// The reason of the condition `Obstructed`.
+        public String reason() {
+            return reason;
+        }
+
+        /// Whether a retry gets the same answer until a person changes something.
+        public boolean isRefusal() {
+            return isRefusal;
+        }
+    }
+
+    public static Obstacle of(String failure) {
+        Cause cause = Stream.of(Cause.values())
+                .filter(each -> each.pattern.matcher(failure).find())
+                .findFirst()
+                .orElseThrow();
+        String line = failure.strip().replaceAll("\\s+", " ");
+        return new Obstacle(
+                cause, line.length() > MAX_FAILURE_CHARS ? line.substring(0, MAX_FAILURE_CHARS) + "…" : line);
+    }
+
+    /// The failure and its remedy.
+    public String message() {
+        return failure + (failure.endsWith(".") ? " " : ". ") + cause.remedy;
+    }
+}

@@ -1,0 +1,103 @@
+package io.redisreplicaset.operator.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.api.SetCondition;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class HealthReportTest {
+    private static final Obstacle QUOTA = Obstacle.of("creating node cache-2: exceeded quota: team");
+    private static final Obstacle WEBHOOK = Obstacle.of("Pod cache-1: failed calling webhook");
+
+    private final Scene scene = Scene.atRest();
+    private final RedisReplicaSetStatus running =
+            StatusReport.of(RedisReplicaSetStatus.empty(), scene.view(), scene.step(), 1, "");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            EndpointRestricted | endpointslices "a" is forbidden: endpoint address 10.128.0.5 is not allowed
+            QuotaExceeded      | pods "a" is forbidden: failed quota: team: must specify limits.memory for: node
+            LimitRangeViolated | pods "a" is forbidden: maximum memory usage per Container is 1Gi, but limit is 2Gi
+            AdmissionDenied    | admission webhook "policy.example.com" denied the request: no
+            AdmissionDenied    | pods "a" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot != true
+            Forbidden          | pods is forbidden: User "operator" cannot create resource "pods" in API group ""
+            WebhookFailing     | Internal error occurred: failed calling webhook "a": Connection refused
+            NameConflict       | Service cache exists and is not this set's
+            SecretInvalid      | Secret own has no key password: the nodes wait for their password
+            SecretInvalid      | Secret own[password]: too long
+            VolumeUnavailable  | Pod cache-1 does not start: FailedAttachVolume: Multi-Attach error
+            PodStuck           | Pod cache-1 does not start: FailedCreatePodSandBox: no addresses
+            ObjectInvalid      | Service "cache" is invalid: spec.ports[0].nodePort: Invalid value
+            ActionFailed       | something else
+            """)
+    void the_cause_is_read_from_the_failure(String reason, String failure) {
+        assertThat(Obstacle.of(failure).cause().reason()).isEqualTo(reason);
+    }
+
+    @Test
+    void a_refusal_stalls_the_set_and_a_passing_failure_does_not() {
+        assertThat(summary(describe(running))).isEmpty();
+        assertThat(summary(describe(running, WEBHOOK)))
+                .containsExactly("Obstructed WebhookFailing", "Reconciling WebhookFailing");
+        assertThat(summary(describe(running, WEBHOOK, QUOTA)))
+                .containsExactly("Obstructed QuotaExceeded", "Stalled QuotaExceeded");
+    }
+
+    @Test
+    void the_obstacle_in_the_phase_reason_is_replaced_and_removed() {
+        RedisReplicaSetStatus obstructed = describe(describe(running, WEBHOOK), WEBHOOK, QUOTA);
+
+        assertThat(obstructed.phaseReason())
+                .isEqualTo("3 of 3 nodes serve; obstructed: " + QUOTA.message() + " (and 1 more)");
+        assertThat(HealthReport.describe(obstructed, List.of(WEBHOOK, QUOTA), Scene.NOW.plusSeconds(9)))
+                .isEqualTo(obstructed);
+        assertThat(describe(obstructed)).isEqualTo(describe(running));
+    }
+
+    @Test
+    void the_remedy_survives_long_texts() {
+        RedisReplicaSetStatus verbose =
+                running.toBuilder().phaseReason("x".repeat(2_000)).build();
+
+        assertThat(describe(verbose, Obstacle.of("exceeded quota " + "y".repeat(2_000)))
+                        .phaseReason())
+                .endsWith("Raise the ResourceQuota, or fit the spec to it");
+    }
+
+    @Test
+    void a_ready_set_is_reconciling_until_its_pods_are_up_to_date() {
+        assertThat(summary(describe(running.toBuilder().updatedReplicas(0).build())))
+                .containsExactly("Reconciling Updating");
+    }
+
+    @Test
+    void an_invalid_spec_stalls_the_set() {
+        SetCondition refused = ConditionReport.refused(List.of(), Scene.NOW, 1);
+
+        assertThat(summary(describe(running.toBuilder()
+                        .phase(Phase.INVALID)
+                        .condition(refused)
+                        .build())))
+                .containsExactly("Stalled SpecRejected");
+    }
+
+    private static RedisReplicaSetStatus describe(RedisReplicaSetStatus status, Obstacle... obstacles) {
+        return HealthReport.describe(status, List.of(obstacles), Scene.NOW);
+    }
+
+    private static List<String> summary(RedisReplicaSetStatus status) {
+        Set<ConditionType> types = Set.of(ConditionType.OBSTRUCTED, ConditionType.STALLED, ConditionType.RECONCILING);
+        return status.conditions().stream()
+                .filter(condition -> types.contains(condition.type()) && condition.status() == ConditionStatus.TRUE)
+                .map(condition -> condition.type().word() + " " + condition.reason())
+                .toList();
+    }
+}
