@@ -1,0 +1,336 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Each kind of write is refused in turn, and the refusal reaches `phaseReason`, a condition and an Event. Real API
+/// server, real data nodes, and an operator with the rights of the shipped ClusterRole.
+final class ObstaclesIT {
+    /// Of the namespace, the operator's user, its role and the policy.
+    private static final String NAME = "obstructed";
+
+    /// The writes of a new set, in the order in which they stand in its way.
+    private static final List<String> CREATIONS = List.of(
+            "serviceaccounts.CREATE",
+            "services.CREATE",
+            "poddisruptionbudgets.CREATE",
+            "networkpolicies.CREATE",
+            "secrets.CREATE",
+            "persistentvolumeclaims.CREATE",
+            "pods.CREATE",
+            "endpointslices.CREATE");
+
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+    private final List<HasMetadata> rules = new ArrayList<>();
+    private final OperatedSet set = new OperatedSet(client, NAME);
+    private int rounds;
+
+    /// Other tests share the server.
+    @AfterEach
+    void liftRules() {
+        rules.forEach(rule -> client.resource(rule).delete());
+    }
+
+    @Test
+    void every_refused_write_reaches_the_status_and_leaves_it_again(@TempDir Path disks) throws Exception {
+        GitOpsHealth health = GitOpsHealth.build(disks);
+        installRules();
+        try (OperatedNamespace here =
+                OperatedNamespace.open(client, NAME, disks, as -> as.withImpersonateUsername(NAME))) {
+            refuseEachCreation(here, health);
+            refuseChanges(here);
+            refuseTheService(here, health);
+            hibernateAndWake(here, health);
+            set.patch("{paused: true}");
+            awaitHealth(health, "Current Suspended");
+        }
+    }
+
+    @Test
+    void a_set_that_no_operator_has_seen_is_not_healthy(@TempDir Path directory) throws Exception {
+        CommittedCrd.apply(client, CommittedCrd.read());
+        create("{apiVersion: v1, kind: Namespace, metadata: {name: unseen}}");
+        OperatedSet unseen = new OperatedSet(client, "unseen");
+        unseen.create("{}");
+
+        assertThat(GitOpsHealth.build(directory).of(unseen)).isEqualTo("InProgress Progressing");
+        unseen.set().delete();
+    }
+
+    @Test
+    void a_quota_a_foreign_pod_and_a_volume_that_does_not_attach_are_named(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "crowded", disks)) {
+            here.kubelet().close();
+            var pods = client.pods().inNamespace("crowded");
+            create("""
+                    {apiVersion: v1, kind: Pod, metadata: {name: cache-0, namespace: crowded},
+                     spec: {containers: [{name: a, image: a}]}}""");
+            here.set().create("{replicas: 1}");
+            awaitObstacle(here, "NameConflict", "Pod cache-0 exists and is not this set's. Delete that object");
+
+            HasMetadata quota = create("""
+                    {apiVersion: v1, kind: ResourceQuota, metadata: {name: team, namespace: crowded},
+                     spec: {hard: {pods: "0"}}}""");
+            // No controller runs that would compute it.
+            client.resource(quota).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), """
+                    {"status": {"hard": {"pods": "0"}, "used": {"pods": "0"}}}""");
+            awaitObstacle(here, "QuotaExceeded", "Raise the ResourceQuota");
+
+            pods.withName("cache-0").delete();
+            client.resource(quota).delete();
+            Pod pod = await().atMost(PATIENCE)
+                    .until(() -> pods.withName("cache-0").get(), Objects::nonNull);
+            client.raw("/api/v1/namespaces/crowded/pods/cache-0/binding", "POST", """
+                    {"metadata": {"name": "cache-0"}, "target": {"kind": "Node", "name": "worker"}}""");
+            create("""
+                    {apiVersion: v1, kind: Event, metadata: {name: attach, namespace: crowded}, type: Warning,
+                     reason: FailedAttachVolume, message: Multi-Attach error,
+                     involvedObject: {kind: Pod, namespace: crowded, name: cache-0, uid: %s}}""".formatted(pod.getMetadata().getUid()));
+            awaitObstacle(here, "VolumeUnavailable", "FailedAttachVolume: Multi-Attach error. Check the volume");
+        }
+    }
+
+    @Test
+    void a_set_that_is_deleted_in_the_middle_of_a_reconcile_leaves_no_warning(@TempDir Path disks) throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "deleted", disks)) {
+            here.kubelet().close();
+            try (ServerSocket webhook = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+                holdServiceAccounts(webhook);
+                here.set().create("{replicas: 1}");
+                try (Socket _ = webhook.accept()) {
+                    here.set().set().delete();
+                }
+            }
+
+            // Reconciles of one name run in turn, and Events are written in order.
+            here.set().create("{paused: true}");
+            await().atMost(PATIENCE).until(() -> here.set().reasons().contains("Paused"));
+
+            assertThat(here.told("ReconcileFailed")).isEmpty();
+        }
+    }
+
+    /// The creation of a ServiceAccount waits from now on until its connection to that socket is closed.
+    private void holdServiceAccounts(ServerSocket webhook) throws IOException {
+        rules.add(create("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingWebhookConfiguration
+                metadata: {name: deleted}
+                webhooks:
+                - name: deleted.example.com
+                  admissionReviewVersions: [v1]
+                  sideEffects: None
+                  failurePolicy: Ignore
+                  timeoutSeconds: 30
+                  clientConfig: {url: "https://127.0.0.1:%d"}
+                  namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: deleted}}
+                  rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [serviceaccounts]}]
+                """.formatted(webhook.getLocalPort())));
+        webhook.setSoTimeout((int) PATIENCE.toMillis());
+        FutureTask<Void> heeded = new FutureTask<>(() -> {
+            webhook.accept().close();
+            return null;
+        });
+        Thread.ofVirtual().start(heeded);
+        await().atMost(PATIENCE).until(() -> {
+            client.resource("---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: probe, namespace: deleted}}")
+                    .dryRun()
+                    .create();
+            return heeded.isDone();
+        });
+    }
+
+    private void refuseEachCreation(OperatedNamespace here, GitOpsHealth health) {
+        deny(CREATIONS);
+        set.create("{replicas: 1, persistence: {enabled: true, size: 1Gi}, networkPolicy: {enabled: true}}");
+        for (int next = 0; next < CREATIONS.size(); next++) {
+            awaitDenial(here, CREATIONS.get(next));
+            awaitHealth(health, "Failed Degraded");
+            if (CREATIONS.get(next).startsWith("endpointslices")) {
+                awaitUnrouted();
+            }
+            deny(CREATIONS.subList(next + 1, CREATIONS.size()));
+        }
+        awaitRecovery();
+        awaitHealth(health, "Current Healthy");
+    }
+
+    private void refuseChanges(OperatedNamespace here) {
+        refuse(here, "pods.UPDATE", () -> set.patch("{podLabels: {team: shop}}"));
+        refuse(here, "services.UPDATE", () -> set.patch("{services: {annotations: {team: shop}}}"));
+        refuse(here, "networkpolicies.DELETE", () -> set.patch("{networkPolicy: {enabled: false}}"));
+        refuse(here, "persistentvolumeclaims.UPDATE", () -> set.patch("{persistence: {reclaimPolicy: Delete}}"));
+        refuse(here, "secrets.UPDATE", () -> set.patch("{config: {timeout: '300'}}"));
+        refuse(here, "redisreplicasets.UPDATE", () -> set.annotate("switchover-to", "cache-0"));
+    }
+
+    /// The EndpointSlice is right, and leads nowhere without its Service.
+    private void refuseTheService(OperatedNamespace here, GitOpsHealth health) {
+        refuse(here, "services.CREATE", () -> {
+            client.services().inNamespace(NAME).withName("cache").delete();
+            awaitUnrouted();
+        });
+        awaitHealth(health, "Current Healthy");
+    }
+
+    private void hibernateAndWake(OperatedNamespace here, GitOpsHealth health) {
+        deny(List.of("pods.DELETE"));
+        set.patch("{hibernated: true}");
+        awaitDenial(here, "pods.DELETE");
+        deny(List.of());
+        awaitHealth(health, "InProgress Suspended");
+        set.patch("{hibernated: false}");
+        awaitRecovery();
+    }
+
+    private void refuse(OperatedNamespace here, String write, Runnable change) {
+        deny(List.of(write));
+        change.run();
+        awaitDenial(here, write);
+        deny(List.of());
+        awaitRecovery();
+    }
+
+    private void awaitDenial(OperatedNamespace here, String write) {
+        awaitObstacle(here, "AdmissionDenied", "no " + write + ". Change the spec to satisfy the admission policy");
+    }
+
+    private static void awaitObstacle(OperatedNamespace here, String reason, String text) {
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(here.set().status().phaseReason()).contains(text);
+            assertThat(condition(here.set(), "Obstructed"))
+                    .startsWith("TRUE " + reason)
+                    .contains(text);
+            assertThat(here.told("ReconcileFailed")).anyMatch(message -> message.contains(text));
+        });
+    }
+
+    private void awaitUnrouted() {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(List.of("Ready", "MasterAvailable"))
+                        .allSatisfy(type -> assertThat(condition(set, type)).startsWith("FALSE ServiceNotRouted")));
+    }
+
+    private void awaitRecovery() {
+        set.awaitRunning();
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(condition(set, "Obstructed")).startsWith("FALSE");
+            assertThat(condition(set, "Reconciling")).startsWith("FALSE");
+            assertThat(condition(set, "Ready")).startsWith("TRUE");
+        });
+    }
+
+    private void awaitHealth(GitOpsHealth health, String expected) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(health.of(set)).isEqualTo(expected));
+    }
+
+    /// Empty unless it is of the current generation, which `kubectl wait` requires too.
+    private static String condition(OperatedSet of, String type) {
+        RedisReplicaSet stored = of.set().require();
+        return stored.getStatus().conditions().stream()
+                .filter(condition -> condition.type().word().equals(type))
+                .filter(condition ->
+                        condition.observedGeneration() == stored.getMetadata().getGeneration())
+                .map(condition -> condition.status() + " " + condition.reason() + ": " + condition.message())
+                .collect(Collectors.joining());
+    }
+
+    /// Refuses exactly these writes of the operator, and returns when the API server heeds the change.
+    private void deny(List<String> writes) {
+        String round = String.valueOf(++rounds);
+        client.namespaces().withName(NAME).patch(PatchContext.of(PatchType.JSON_MERGE), """
+                {"metadata": {"annotations": {"denied": "%s", "round": "%s"}}}""".formatted(
+                        String.join(",", writes), round));
+        ConfigMap probe = new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName("probe")
+                .withNamespace(NAME)
+                .endMetadata()
+                .build();
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThatThrownBy(
+                                () -> client.resource(probe).dryRun().create())
+                        .hasMessageContaining("round " + round + "."));
+        if (set.set().get() != null) {
+            // A change of the set ends the backoff of refused writes.
+            set.annotate("test-round", round);
+        }
+    }
+
+    /// The second validation is OpenShift's rule for EndpointSlices; the third shows which annotations are in effect.
+    private void installRules() {
+        rules.add(create(new CommittedFile("config/rbac/operator.yaml")
+                .text()
+                .split("---", -1)[0]
+                .replace("redisreplicaset-operator", NAME)));
+        rules.add(create("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: obstructed}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: obstructed}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: obstructed}]
+                """));
+        rules.add(create("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: obstructed}
+                spec:
+                  matchConstraints:
+                    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: obstructed}}
+                    resourceRules:
+                    - {apiGroups: ["*"], apiVersions: ["*"], operations: ["*"], resources: ["*"], scope: Namespaced}
+                  variables:
+                  - {name: write, expression: "request.resource.resource + '.' + request.operation"}
+                  validations:
+                  - expression: >-
+                      request.userInfo.username != 'obstructed'
+                      || !(variables.write in namespaceObject.metadata.annotations.denied.split(','))
+                    messageExpression: "'no ' + variables.write"
+                  - expression: >-
+                      request.resource.resource != 'endpointslices'
+                      || authorizer.requestResource.subresource('restricted').check('create').allowed()
+                  - expression: request.resource.resource != 'configmaps'
+                    messageExpression: "'round ' + namespaceObject.metadata.annotations.round"
+                """));
+        rules.add(create("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicyBinding
+                metadata: {name: obstructed}
+                spec: {policyName: obstructed, validationActions: [Deny]}
+                """));
+    }
+
+    private HasMetadata create(String yaml) {
+        return client.resource("---\n" + yaml).create();
+    }
+}
