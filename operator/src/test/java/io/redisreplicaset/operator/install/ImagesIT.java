@@ -9,11 +9,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.FreePorts;
+import io.redisreplicaset.operator.Minio;
 import io.redisreplicaset.operator.node.NodeTalk;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.PKIXParameters;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,9 +91,48 @@ final class ImagesIT {
     /// The training run fails unless the operator acquires its lease and is still running when it gets SIGTERM.
     @Test
     void the_operator_starts_and_acquires_its_lease() throws Exception {
-        String log = Shell.in(directory).succeed("\"$PROJECT/config/image/training/operator\" " + command("operator"));
+        String log = Shell.in(directory)
+                .with("JDK_JAVA_OPTIONS", "-Xlog:class+load")
+                .succeed("\"$PROJECT/config/image/training/operator\" " + command("operator"));
 
-        assertThat(log).doesNotContain("Read-only file system");
+        assertThat(log.lines().filter(line -> line.contains("Read-only file system")))
+                .isEmpty();
+        assertThat(log.lines().filter(line -> line.contains("OperatorProcess source:")))
+                .isNotEmpty();
+        assertThat(log.lines().filter(line -> line.contains("software.amazon.awssdk")))
+                .as("only transfers load the AWS SDK")
+                .isEmpty();
+    }
+
+    /// The image has only some of the JDK's modules, and only the jars on the program's class path.
+    @Test
+    void a_transfer_reaches_an_s3_server(@TempDir Path server) throws Exception {
+        Path keys = Files.createDirectory(directory.resolve("operator/root/keys"));
+        for (var key : Minio.KEYS.entrySet()) {
+            Files.writeString(keys.resolve(key.getKey()), key.getValue());
+        }
+
+        try (Minio s3 = Minio.start(server)) {
+            String output = Shell.in(directory)
+                    .succeed("%s transfer remove --path=a.rdb --keys=/keys --bucket=%s --endpoint=%s"
+                            .formatted(command("operator"), Minio.BUCKET, s3.endpoint()));
+
+            assertThat(output).contains("Removed a.rdb");
+        }
+    }
+
+    /// A distribution's JDK has only a link to the machine's trust store, which would dangle in an image.
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "operator"})
+    void the_trust_store_holds_the_root_ca_of_amazon_s3(String image) throws Exception {
+        Path file = directory.resolve(image + "/root/opt/java/lib/security/cacerts");
+        assertThat(Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).isTrue();
+
+        KeyStore store = KeyStore.getInstance(file.toFile(), (char[]) null);
+
+        assertThat(new PKIXParameters(store).getTrustAnchors())
+                .map(anchor -> anchor.getTrustedCert().getSubjectX500Principal().getName())
+                .contains("CN=Amazon Root CA 1,O=Amazon,C=US");
     }
 
     @ParameterizedTest
