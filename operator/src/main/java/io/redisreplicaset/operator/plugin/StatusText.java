@@ -68,7 +68,9 @@ final class StatusText {
     private static boolean wantsALook(SetCondition condition) {
         boolean holds = condition.status() == ConditionStatus.TRUE;
         return switch (condition.type()) {
-            case PROGRESSING, PAUSED, DATA_LOSS_RISK -> holds;
+            case PROGRESSING, PAUSED, DATA_LOSS_RISK, OBSTRUCTED -> holds;
+            // These only repeat another condition.
+            case RECONCILING, STALLED -> false;
             case SOURCE_LINKED -> true;
             // Also the conditions to come: one that is named for what should be so wants a look where it is not.
             default -> !holds;

@@ -274,11 +274,10 @@ final class OperatorIT {
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(set.status().phase()).isEqualTo(Phase.INVALID));
-            assertThat(set.status().conditions()).singleElement().satisfies(condition -> {
-                assertThat(condition.type()).isEqualTo(ConditionType.ACCEPTED);
-                assertThat(condition.status()).isEqualTo(ConditionStatus.FALSE);
-                assertThat(condition.message()).startsWith("spec.config[requirepass]: wanted");
-            });
+            assertThat(set.status().conditions())
+                    .extracting(condition -> condition.type().word() + " " + condition.status())
+                    .containsExactly("Accepted FALSE", "Obstructed FALSE", "Stalled TRUE", "Reconciling FALSE");
+            assertThat(set.status().conditions().getFirst().message()).startsWith("spec.config[requirepass]: wanted");
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(set.reasons()).containsExactly("SpecRejected"));
             assertThat(set.objects()).isEmpty();

@@ -27,6 +27,9 @@ final class StatusTextTest {
                  conditions: [
                    {type: Ready, status: "False", reason: R, message: one is missing},
                    {type: QuorumMet, status: "True", reason: R, message: fine},
+                   {type: Obstructed, status: "False", reason: R, message: fine},
+                   {type: Stalled, status: "False", reason: R, message: fine},
+                   {type: Reconciling, status: "True", reason: R, message: one is missing},
                    {type: Paused, status: "False", reason: R, message: fine}]}
                 """;
 
