@@ -21,6 +21,7 @@ import io.redisreplicaset.operator.backup.JobOutcome;
 import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.BackupNames;
 import io.redisreplicaset.operator.failure.PlainReason;
+import io.redisreplicaset.operator.resource.Obstacle;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -168,7 +169,13 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     @Override
     public ErrorStatusUpdateControl<RedisReplicaSetBackup> updateErrorStatus(
             RedisReplicaSetBackup backup, Context<RedisReplicaSetBackup> context, Exception failure) {
-        events.tell(SetReference.of(backup), Reason.RECONCILE_FAILED, PlainReason.of(failure));
+        String message = Obstacle.of(PlainReason.of(failure)).message();
+        events.tell(SetReference.of(backup), Reason.RECONCILE_FAILED, message);
+        if (backup.getStatus().phase() == BackupPhase.RUNNING
+                && !message.equals(backup.getStatus().message())) {
+            // The next step that succeeds replaces the message.
+            replaceStatus(client, backup, backup.getStatus().in(BackupPhase.RUNNING, message, wallClock.instant()));
+        }
         return ErrorStatusUpdateControl.defaultErrorProcessing();
     }
 }

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -70,6 +71,7 @@ final class ObstaclesIT {
             refuseEachCreation(here, health);
             refuseChanges(here);
             refuseTheService(here, health);
+            refuseTheJobOfABackup();
             hibernateAndWake(here, health);
             set.patch("{paused: true}");
             awaitHealth(health, "Current Suspended");
@@ -201,6 +203,20 @@ final class ObstaclesIT {
             awaitUnrouted();
         });
         awaitHealth(health, "Current Healthy");
+    }
+
+    private void refuseTheJobOfABackup() {
+        deny(List.of("jobs.CREATE"));
+        create("""
+                {apiVersion: redisreplicaset.io/v1alpha1, kind: RedisReplicaSetBackup,
+                 metadata: {name: now, namespace: obstructed}, spec: {setName: cache, store: {claimName: backups}}}""");
+        var backup =
+                client.resources(RedisReplicaSetBackup.class).inNamespace(NAME).withName("now");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(backup.require().getStatus().message()).contains("no jobs.CREATE. Change the spec"));
+        backup.delete();
     }
 
     private void hibernateAndWake(OperatedNamespace here, GitOpsHealth health) {
