@@ -53,7 +53,11 @@ public record Obstacle(Cause cause, String failure) {
                 "FailedAttachVolume|FailedMount|FailedMapVolume|ProvisioningFailed|FailedBinding",
                 "Check the volume, its StorageClass and its CSI driver"),
         POD_STUCK("PodStuck", false, "^Pod \\S+ (does not start|is not deleted)", "See kubectl describe pod"),
-        OBJECT_INVALID("ObjectInvalid", true, " is invalid: ", "Correct the field of the spec that this comes from"),
+        OBJECT_INVALID(
+                "ObjectInvalid",
+                true,
+                " is invalid: |strict decoding error",
+                "Correct the field of the spec that this comes from"),
         OTHER("ActionFailed", false, "", "The operator keeps retrying");
 
         private final String reason;

@@ -36,6 +36,7 @@ final class HealthReportTest {
             VolumeUnavailable  | Pod cache-1 does not start: FailedAttachVolume: Multi-Attach error
             PodStuck           | Pod cache-1 does not start: FailedCreatePodSandBox: no addresses
             ObjectInvalid      | Service "cache" is invalid: spec.ports[0].nodePort: Invalid value
+            ObjectInvalid      | strict decoding error: unknown field "spec.containers[1].comand"
             ActionFailed       | something else
             """)
     void the_cause_is_read_from_the_failure(String reason, String failure) {
