@@ -289,6 +289,9 @@ public final class Directives {
     /// For clients that want the master, whichever node they reach; 0 for none.
     public static final Directive<Long> REPLICASET_MASTER_PORT =
             whole("replicaset-master-port", 0, 0, 65535, Change.START);
+    /// Whether a connection that is proxied to the master stays open at any age.
+    public static final Directive<Boolean> REPLICASET_PROXY_PERSISTENT =
+            yesNo("replicaset-proxy-persistent", false, Change.LIVE);
     /// For clients that ask a Sentinel who is master; 0 for none.
     public static final Directive<Long> REPLICASET_SENTINEL_PORT =
             whole("replicaset-sentinel-port", 0, 0, 65535, Change.START);

@@ -6,8 +6,9 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/// When a connection ends that was carried over from an earlier master. Never for its age: a pool takes each end for an
-/// error. When this node has to go, each connection gets the end that its client is least likely to notice:
+/// When a connection ends that was carried over from an earlier master, or is proxied with
+/// `replicaset-proxy-persistent`. Never for its age: a pool takes each end for an error. When this node has to go,
+/// each connection gets the end that its client is least likely to notice:
 ///
 /// ```
 ///   it asks PING          a pool tests it, and takes another one without a word

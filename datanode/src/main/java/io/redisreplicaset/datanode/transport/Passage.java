@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.AttributeKey;
+import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SetTls;
 import io.redisreplicaset.datanode.engine.Engine;
 import io.redisreplicaset.datanode.membership.MasterRoute;
@@ -215,7 +216,8 @@ final class Passage extends ChannelInboundHandlerAdapter implements MasterLink.L
         port.line().asking(-1);
         state = State.PASSING;
         long nowNanos = port.owner().nanos();
-        clock = isCarried() ? new CarriedClock(nowNanos) : new PassageClock(nowNanos);
+        boolean persists = isCarried() || engine.settings().isOn(Directives.REPLICASET_PROXY_PERSISTENT);
+        clock = persists ? new CarriedClock(nowNanos) : new PassageClock(nowNanos);
         luggage.dropState();
         port.settled(this);
         sendLuggage();

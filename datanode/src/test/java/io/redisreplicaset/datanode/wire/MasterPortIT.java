@@ -229,6 +229,28 @@ final class MasterPortIT {
     }
 
     @Test
+    void a_persistent_proxied_connection_outlives_a_younger_ordinary_one() throws IOException {
+        try (Doors doors = new Doors(folder, 2)) {
+            doors.set.elect(1, 0);
+            doors.set.awaitSynced(0);
+            try (Wire proxy = doors.set.node(1).client()) {
+                assertThat(proxy.say("CONFIG", "SET", "replicaset-proxy-persistent", "yes")).isEqualTo("OK");
+                try (Wire persistent = doors.client(1)) {
+                    assertThat(persistent.say("SET", "a", "1")).isEqualTo("OK");
+                    assertThat(proxy.say("CONFIG", "SET", "replicaset-proxy-persistent", "no")).isEqualTo("OK");
+                    try (Wire ordinary = doors.client(1)) {
+                        assertThat(ordinary.say("GET", "a")).isEqualTo("1");
+
+                        assertThat(ordinary.isClosedWithin(PATIENCE)).isTrue();
+                    }
+
+                    assertThat(persistent.say("INCR", "a")).isEqualTo("2");
+                }
+            }
+        }
+    }
+
+    @Test
     void a_write_that_the_master_holds_is_answered_behind_the_end_of_the_requests() throws IOException {
         try (Doors doors = new Doors(folder, 2)) {
             doors.set.elect(1, 0);
