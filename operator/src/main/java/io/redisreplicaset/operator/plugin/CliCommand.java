@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,18 +47,26 @@ final class CliCommand implements Callable<Integer> {
             String password = password(named, set);
             Optional<String> authorities =
                     entry(named, Names.connectionSecret(set.getMetadata().getName()), TlsSecret.AUTHORITIES);
+            List<String> arguments = arguments(set, words);
             if (authorities.isEmpty()) {
-                return converse(named, target, password, words);
+                return converse(named, target, password, arguments);
             }
             Path file = Files.writeString(Files.createTempFile("rrs-ca", ".crt"), authorities.get());
             try {
                 List<String> secured = new ArrayList<>(List.of("--tls", "--cacert", file.toString()));
-                secured.addAll(words);
+                secured.addAll(arguments);
                 return converse(named, target, password, secured);
             } finally {
                 Files.delete(file);
             }
         }
+    }
+
+    /// While `default` needs no password, AUTH fails unless it names the user.
+    static List<String> arguments(RedisReplicaSet set, List<String> words) {
+        return set.getSpec().allowsPasswordless()
+                ? Stream.concat(Stream.of("--user", "default"), words.stream()).toList()
+                : words;
     }
 
     private int converse(NamedSet named, String target, String password, List<String> arguments)

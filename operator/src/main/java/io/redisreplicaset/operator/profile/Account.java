@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /// One ACL user.
 ///
 /// @param passwords the latest first; with none nobody logs in
-public record Account(String rules, List<Password> passwords) {
+/// @param isPasswordless clients log in with any password or none. The passwords are kept and rotated meanwhile
+public record Account(String rules, List<Password> passwords, boolean isPasswordless) {
     /// The user whom a client is that names none.
     public static final String DEFAULT = "default";
 
@@ -27,14 +28,24 @@ public record Account(String rules, List<Password> passwords) {
         passwords = List.copyOf(passwords);
     }
 
+    public Account(String rules, List<Password> passwords) {
+        this(rules, passwords, false);
+    }
+
+    Account withPasswords(List<Password> next) {
+        return new Account(rules, next, isPasswordless);
+    }
+
+    Account withPasswordless(boolean next) {
+        return new Account(rules, passwords, next);
+    }
+
     /// The same user with this as the latest password. The earlier ones stay valid.
     Account withLatest(String password) {
         Password latest = new Password(hash(password), Optional.empty());
         Stream<Password> earlier =
                 passwords.stream().filter(each -> !each.hash().equals(latest.hash()));
-        return new Account(
-                rules,
-                Stream.concat(Stream.of(latest), earlier).limit(MOST_PASSWORDS).toList());
+        return withPasswords(Stream.concat(Stream.of(latest), earlier).limit(MOST_PASSWORDS).toList());
     }
 
     static String hash(String password) {

@@ -29,7 +29,7 @@ public record Profile(
     /// The profile of a new set. Its first node tries it by starting.
     public static Profile first(ProfileWish wish, Instant now) {
         Map<String, Account> users = new TreeMap<>();
-        wish.rules().forEach((name, rules) -> users.put(name, wish.withPassword(name, new Account(rules, List.of()))));
+        wish.rules().forEach((name, rules) -> users.put(name, wish.account(name, rules, List.of())));
         // A serial from the clock is unlike any that nodes have of a stored profile that was lost.
         return new Profile(
                 now.toEpochMilli(),

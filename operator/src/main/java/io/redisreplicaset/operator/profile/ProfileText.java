@@ -10,9 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A profile as it is stored and sent: `docs/node-protocol.md` has the format.
 public final class ProfileText {
+    private static final String NO_PASSWORD = "nopass";
+
+    /// Protected mode refuses every remote connection while `default` needs no password, replication included. The
+    /// directive is therefore derived from that user and not stored in [Profile#config]: a node gets both at once.
+    private static final String PROTECTED_MODE = "protected-mode";
+
     private ProfileText() {}
 
     public static String of(Profile profile) {
@@ -24,6 +31,11 @@ public final class ProfileText {
             for (Account.Password password : account.passwords()) {
                 String since = password.replacedAt().map(at -> " " + at).orElse("");
                 lines.add("password " + name + " " + password.hash() + since);
+            }
+            if (account.isPasswordless()) {
+                // After the passwords, because each of them cancels an earlier nopass.
+                lines.add("user " + name + " " + NO_PASSWORD);
+                lines.add("config " + PROTECTED_MODE + " no");
             }
         });
         for (String password : profile.setPasswords()) {
@@ -53,14 +65,19 @@ public final class ProfileText {
                 case "serial" -> serial = Long.parseLong(words[1]);
                 case "config" -> config.put(words[1], words[2]);
                 case "started-with" -> startConfig.put(words[1], words[2]);
-                case "user" -> users.put(words[1], new Account(words[2], List.of()));
+                case "user" -> users.compute(words[1], (_, account) -> withRules(account, words[2]));
                 case "password" -> users.computeIfPresent(words[1], (_, account) -> withPassword(account, words[2]));
                 case "set-password" ->
                     setPasswords.add(new String(Base64.getDecoder().decode(words[1]), StandardCharsets.UTF_8));
                 default -> {}
             }
         }
+        config.remove(PROTECTED_MODE);
         return new Profile(serial, config, startConfig, users, setPasswords);
+    }
+
+    private static Account withRules(@Nullable Account account, String rules) {
+        return account != null && rules.equals(NO_PASSWORD) ? account.withPasswordless(true) : new Account(rules, List.of());
     }
 
     private static Account withPassword(Account account, String text) {
@@ -68,6 +85,6 @@ public final class ProfileText {
         List<Account.Password> passwords = new ArrayList<>(account.passwords());
         passwords.add(new Account.Password(
                 words[0], Stream.of(words).skip(1).findFirst().map(Instant::parse)));
-        return new Account(account.rules(), passwords);
+        return account.withPasswords(passwords);
     }
 }

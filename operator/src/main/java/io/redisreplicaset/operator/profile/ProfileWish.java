@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.AuthSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,17 +12,22 @@ import java.util.TreeMap;
 
 /// What the spec and the Secrets ask for. A password that could not be read is absent, and then stays as it was.
 ///
-/// @param config all of `spec.config`
+/// @param config all of `spec.config`, and the directives that other fields imply
 /// @param rules by user
 /// @param passwords by user
 /// @param grace how long a user's replaced password stays valid
+/// @param isDefaultPasswordless the user `default` needs no password
 public record ProfileWish(
         Map<String, String> config,
         Map<String, String> rules,
         Map<String, String> passwords,
         Optional<String> setPassword,
-        Duration grace) {
+        Duration grace,
+        boolean isDefaultPasswordless) {
     private static final String EVERYTHING = "~* &* +@all";
+
+    /// A client of `<set>-all` that reconnects is no closer to the master, so its connection is not closed for its age.
+    private static final String PERSISTENT_PROXY = "replicaset-proxy-persistent";
 
     public ProfileWish {
         config = Map.copyOf(config);
@@ -32,14 +38,28 @@ public record ProfileWish(
     public static ProfileWish of(
             RedisReplicaSetSpec spec, Map<String, String> passwords, Optional<String> setPassword) {
         AuthSpec auth = Objects.requireNonNullElse(spec.auth(), AuthSpec.UNSAID);
-        Map<String, String> rules = new TreeMap<>(Map.of(Account.DEFAULT, EVERYTHING));
+        String defaultRules = Optional.ofNullable(auth.defaultUser()).map(AuthSpec.DefaultUser::rules).orElse(EVERYTHING);
+        Map<String, String> rules = new TreeMap<>(Map.of(Account.DEFAULT, defaultRules));
         auth.users().forEach(user -> rules.put(user.name(), user.rules()));
-        return new ProfileWish(spec.config(), rules, passwords, setPassword, auth.rotationGrace());
+        Map<String, String> config = new TreeMap<>(spec.config());
+        if (spec.services().allNodes() != null) {
+            config.put(PERSISTENT_PROXY, "yes");
+        }
+        return new ProfileWish(config, rules, passwords, setPassword, auth.rotationGrace(), spec.allowsPasswordless());
     }
 
     /// For a runtime without Secrets.
     public static ProfileWish ofConfig(RedisReplicaSetSpec spec) {
-        return new ProfileWish(spec.config(), Map.of(), Map.of(), Optional.empty(), Duration.ZERO);
+        return new ProfileWish(spec.config(), Map.of(), Map.of(), Optional.empty(), Duration.ZERO, false);
+    }
+
+    boolean isPasswordless(String user) {
+        return isDefaultPasswordless && user.equals(Account.DEFAULT);
+    }
+
+    /// The desired account of a user that has these passwords so far.
+    Account account(String user, String userRules, List<Account.Password> present) {
+        return withPassword(user, new Account(userRules, present, isPasswordless(user)));
     }
 
     Account withPassword(String user, Account account) {

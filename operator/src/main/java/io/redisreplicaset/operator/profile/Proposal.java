@@ -21,9 +21,10 @@ public record Proposal(String subject, Profile profile) {
         }
         wish.rules().forEach((name, rules) -> {
             Account present = stored.users().getOrDefault(name, new Account("", List.of()));
-            if (!present.rules().equals(rules)) {
-                Account next = wish.withPassword(name, new Account(rules, present.passwords()));
-                all.add(new Proposal("spec.auth.users[" + name + "]", stored.withUser(name, next)));
+            // One proposal for both, so that a user never loses its password while its new rules are refused.
+            if (!present.rules().equals(rules) || present.isPasswordless() != wish.isPasswordless(name)) {
+                String subject = name.equals(Account.DEFAULT) ? "spec.auth.defaultUser" : "spec.auth.users[" + name + "]";
+                all.add(new Proposal(subject, stored.withUser(name, wish.account(name, rules, present.passwords()))));
             }
         });
         return all;

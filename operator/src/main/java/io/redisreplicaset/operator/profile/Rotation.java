@@ -21,13 +21,18 @@ import java.util.stream.Stream;
 final class Rotation {
     private Rotation() {}
 
-    /// Adds a user's new password, or removes a user. No node can refuse that, and none is waited for.
+    /// Adds a user's new password, requires a password again, or removes a user. No node can refuse that, and none
+    /// is waited for.
     static Optional<Store> begin(Profile stored, ProfileWish wish) {
         for (Map.Entry<String, Account> user : stored.users().entrySet()) {
             String name = user.getKey();
             if (!wish.rules().containsKey(name)) {
                 return Optional.of(
                         new Store(stored.withoutUser(name), Reason.CONFIG_APPLIED, "User " + name + " is removed"));
+            }
+            if (user.getValue().isPasswordless() && !wish.isPasswordless(name)) {
+                Profile closed = stored.withUser(name, user.getValue().withPasswordless(false));
+                return Optional.of(new Store(closed, Reason.CONFIG_APPLIED, "User " + name + " needs a password again"));
             }
             Account next = wish.withPassword(name, user.getValue());
             if (!next.equals(user.getValue())) {
@@ -53,7 +58,7 @@ final class Rotation {
                         ? "an earlier password is no longer taken"
                         : "the nodes take the new password, and the old one for " + grace.toSeconds() + " s more";
                 Profile next = stored.withUser(
-                        user.getKey(), new Account(user.getValue().rules(), after));
+                        user.getKey(), user.getValue().withPasswords(after));
                 return Optional.of(new Store(next, Reason.SECRET_ROTATED, "User " + user.getKey() + ": " + news));
             }
         }

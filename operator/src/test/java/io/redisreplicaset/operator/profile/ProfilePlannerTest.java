@@ -86,6 +86,55 @@ final class ProfilePlannerTest {
     }
 
     @Test
+    void the_rules_of_the_default_user_are_tried_on_a_replica() {
+        wish = wish("auth: {defaultUser: {rules: '~* +@read'}}", "old", "old");
+
+        assertThat(settle().reason()).isEqualTo("ConfigApplied");
+        assertThat(calls).startsWith("try b");
+        assertThat(ProfileText.of(stored)).contains("user default ~* +@read\n").doesNotContain("nopass");
+    }
+
+    @Test
+    void protected_mode_is_off_exactly_while_the_default_user_needs_no_password() {
+        for (boolean passwordless : List.of(true, false)) {
+            wish = wish("{config: {hz: wrong}, auth: {defaultUser: {passwordless: %s}}}".formatted(passwordless),
+                    "old", "old");
+
+            while (!(step() instanceof Rest)) {
+                String text = ProfileText.of(stored);
+                assertThat(text.contains("config protected-mode no\n")).isEqualTo(text.contains("nopass"));
+            }
+
+            assertThat(ProfileText.of(stored).contains("user default nopass\n")).isEqualTo(passwordless);
+            assertThat(takes(stored, "old")).isTrue();
+        }
+    }
+
+    @Test
+    void the_password_is_required_again_without_a_trial() {
+        wish = wish("auth: {defaultUser: {passwordless: true}}", "old", "old");
+        settle();
+        assertThat(ProfileText.of(stored)).contains("nopass");
+        states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
+
+        wish = wish("auth: {defaultUser: {rules: +get}}", "old", "old");
+
+        assertThat(settle().message()).startsWith("spec.auth.defaultUser waits");
+        assertThat(held.get("c")).isEqualTo(stored);
+        assertThat(ProfileText.of(stored)).doesNotContain("nopass");
+    }
+
+    @Test
+    void proxied_connections_persist_in_a_set_with_a_service_over_all_nodes() {
+        assertThat(stored.config()).isEmpty();
+        wish = wish("services: {allNodes: {}}", "old", "old");
+
+        settle();
+
+        assertThat(stored.config()).containsEntry("replicaset-proxy-persistent", "yes");
+    }
+
+    @Test
     void the_master_tries_nothing_while_a_replica_may_come_back() {
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
         wish = wish("config: {hz: x}", "old", "old");
