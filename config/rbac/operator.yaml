@@ -1,5 +1,5 @@
 # What the operator may do. Of a set it changes the status, and takes annotations away that were commands; it reads a
-# Secret by its name and lists none; it deletes pods, volumes, and a budget or policy that is switched off; it runs
+# Secret by its name and lists none; it deletes pods, volumes, and a Service, budget or policy that is switched off; it runs
 # nothing in a pod.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -17,10 +17,10 @@ rules:
     resources: [redisreplicasets/finalizers]
     verbs: [update]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims, pods]
+    resources: [persistentvolumeclaims, pods, services]
     verbs: [create, delete, get, list, patch, watch]
   - apiGroups: [""]
-    resources: [serviceaccounts, services]
+    resources: [serviceaccounts]
     verbs: [create, get, list, patch, watch]
   # It makes the backups of a schedule, and deletes those that retention lets go. A Job goes with its backup.
   - apiGroups: [redisreplicaset.io]

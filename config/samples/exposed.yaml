@@ -9,6 +9,8 @@ spec:
     type: LoadBalancer
     loadBalancerSourceRanges: [10.20.0.0/16]
     annotations:
+      # Targets are Kubernetes nodes. With pods as targets, use all-nodes.yaml.
+      service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: instance
       service.beta.kubernetes.io/aws-load-balancer-scheme: internal
   networkPolicy:
     enabled: true

@@ -9,6 +9,7 @@ resources:
   - chain.yaml
   - tree.yaml
   - exposed.yaml
+  - all-nodes.yaml
   - node-port.yaml
   - sidecar.yaml
   - restored.yaml

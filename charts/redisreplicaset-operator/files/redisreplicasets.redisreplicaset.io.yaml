@@ -1824,7 +1824,7 @@ spec:
                       message: "every key has the syntax of an annotation's, and none belongs to the operator"
                       rule: "!has(self.annotations) || self.annotations.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && !k.matches('^(app[.]kubernetes[.]io|([-a-z0-9.]+[.])?redisreplicaset[.]io)/'))"
                   masterAliases:
-                    description: "Names of your own for the master's Service. Each is a ClusterIP Service with the endpoint of <set>, which remains."
+                    description: Names of your own for the master's Service. Each is a ClusterIP Service that selects the master. <set> remains.
                     items:
                       maxLength: 63
                       type: string

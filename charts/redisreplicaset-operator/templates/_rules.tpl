@@ -2,7 +2,7 @@
 What the operator may do where it looks after sets. One list, for the ClusterRole and for each Role.
 
 Of a set it changes the status, and takes annotations away that were commands; it reads a Secret by its name and lists
-none; it deletes pods, volumes, and a budget or policy that is switched off; it runs nothing in a pod.
+none; it deletes pods, volumes, and a Service, budget or policy that is switched off; it runs nothing in a pod.
 */}}
 {{- define "rrs.rules" -}}
 - apiGroups: [redisreplicaset.io]
@@ -16,10 +16,10 @@ none; it deletes pods, volumes, and a budget or policy that is switched off; it 
   resources: [redisreplicasets/finalizers]
   verbs: [update]
 - apiGroups: [""]
-  resources: [persistentvolumeclaims, pods]
+  resources: [persistentvolumeclaims, pods, services]
   verbs: [create, delete, get, list, patch, watch]
 - apiGroups: [""]
-  resources: [serviceaccounts, services]
+  resources: [serviceaccounts]
   verbs: [create, get, list, patch, watch]
 # It makes the backups of a schedule, and deletes those that retention lets go. A Job goes with its backup.
 - apiGroups: [redisreplicaset.io]

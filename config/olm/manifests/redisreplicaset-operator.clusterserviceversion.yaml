@@ -93,6 +93,7 @@ spec:
           resources:
           - persistentvolumeclaims
           - pods
+          - services
           verbs:
           - create
           - delete
@@ -104,7 +105,6 @@ spec:
           - ""
           resources:
           - serviceaccounts
-          - services
           verbs:
           - create
           - get

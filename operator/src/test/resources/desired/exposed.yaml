@@ -181,6 +181,7 @@ apiVersion: "v1"
 kind: "Service"
 metadata:
   annotations:
+    service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: "instance"
     service.beta.kubernetes.io/aws-load-balancer-scheme: "internal"
   labels:
     app.kubernetes.io/name: "redisreplicaset"
@@ -212,6 +213,7 @@ apiVersion: "v1"
 kind: "Service"
 metadata:
   annotations:
+    service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: "instance"
     service.beta.kubernetes.io/aws-load-balancer-scheme: "internal"
   labels:
     app.kubernetes.io/name: "redisreplicaset"

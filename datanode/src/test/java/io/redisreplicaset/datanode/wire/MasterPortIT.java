@@ -234,10 +234,12 @@ final class MasterPortIT {
             doors.set.elect(1, 0);
             doors.set.awaitSynced(0);
             try (Wire proxy = doors.set.node(1).client()) {
-                assertThat(proxy.say("CONFIG", "SET", "replicaset-proxy-persistent", "yes")).isEqualTo("OK");
+                assertThat(proxy.say("CONFIG", "SET", "replicaset-proxy-persistent", "yes"))
+                        .isEqualTo("OK");
                 try (Wire persistent = doors.client(1)) {
                     assertThat(persistent.say("SET", "a", "1")).isEqualTo("OK");
-                    assertThat(proxy.say("CONFIG", "SET", "replicaset-proxy-persistent", "no")).isEqualTo("OK");
+                    assertThat(proxy.say("CONFIG", "SET", "replicaset-proxy-persistent", "no"))
+                            .isEqualTo("OK");
                     try (Wire ordinary = doors.client(1)) {
                         assertThat(ordinary.say("GET", "a")).isEqualTo("1");
 

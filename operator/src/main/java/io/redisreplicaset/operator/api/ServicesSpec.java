@@ -96,8 +96,8 @@ public record ServicesSpec(
         @Nullable
         ServiceTemplate allNodes,
 
-        @JsonPropertyDescription("Names of your own for the master's Service. Each is a ClusterIP Service with the"
-                + " endpoint of <set>, which remains.")
+        @JsonPropertyDescription("Names of your own for the master's Service. Each is a ClusterIP Service that"
+                + " selects the master. <set> remains.")
         @Size(max = Bounds.MASTER_ALIASES)
         List<@Size(max = Bounds.SERVICE_NAME_CHARS) String> masterAliases) {
 
@@ -149,9 +149,13 @@ public record ServicesSpec(
         return service == null || service.type() == null ? type : service.type();
     }
 
-    /// The type of the Service that external clients write through: that of `<set>`, or that of `<set>-all` if only
-    /// that one is exposed.
+    /// Whether external clients write through `<set>-all`, because `<set>` is not exposed.
+    public boolean announcesAllNodes() {
+        return allNodes != null && typeOf(master) == ServiceType.CLUSTER_IP;
+    }
+
+    /// The type of the Service that external clients write through.
     public ServiceType externalType() {
-        return allNodes != null && typeOf(master) == ServiceType.CLUSTER_IP ? typeOf(allNodes) : typeOf(master);
+        return typeOf(announcesAllNodes() ? allNodes : master);
     }
 }

@@ -5,10 +5,10 @@ import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.desired.UserMetadata;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -66,7 +66,7 @@ public final class Schedule {
         if (isTaken || set.getStatus().master() == null || set.getSpec().hibernated()) {
             return Optional.empty();
         }
-        ObjectMeta metadata = new ObjectMetaBuilder()
+        ObjectMeta metadata = UserMetadata.inherited(set.getSpec())
                 .withName(name)
                 .withNamespace(set.getMetadata().getNamespace())
                 .addToLabels(LABEL, set.getMetadata().getUid())

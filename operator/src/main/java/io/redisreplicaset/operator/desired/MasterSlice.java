@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
@@ -63,13 +64,9 @@ public final class MasterSlice {
     }
 
     private static EndpointSlice slice(RedisReplicaSet set, String sliceName, Pod pod, String address, long epoch) {
-        String name = set.getMetadata().getName();
-        Map<String, String> labels = new LinkedHashMap<>(Labels.ofSet(name));
-        labels.put(SERVICE_LABEL, Names.masterService(name));
-        labels.put(WRITER_LABEL, Labels.OPERATOR);
         return new EndpointSliceBuilder()
-                .withMetadata(Metadata.owned(set, sliceName, labels)
-                        .withAnnotations(Map.of(EPOCH, String.valueOf(epoch)))
+                .withMetadata(metadata(set, sliceName)
+                        .addToAnnotations(Map.of(EPOCH, String.valueOf(epoch)))
                         .build())
                 .withAddressType(address.contains(":") ? "IPv6" : "IPv4")
                 .withEndpoints(endpoint(pod, address))
@@ -79,6 +76,15 @@ public final class MasterSlice {
                         .withProtocol("TCP")
                         .build())
                 .build();
+    }
+
+    /// The metadata of a slice, without the epoch.
+    public static ObjectMetaBuilder metadata(RedisReplicaSet set, String sliceName) {
+        String name = set.getMetadata().getName();
+        Map<String, String> labels = new LinkedHashMap<>(Labels.ofSet(name));
+        labels.put(SERVICE_LABEL, Names.masterService(name));
+        labels.put(WRITER_LABEL, Labels.OPERATOR);
+        return Metadata.owned(set, sliceName, labels);
     }
 
     private static Endpoint endpoint(Pod pod, String address) {

@@ -6,7 +6,8 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Map;
 
-/// Where an object lives, whose it is and what it is labelled.
+/// Where an object lives, whose it is and what it is labelled. The result has `spec.inheritedMetadata`, so
+/// callers add to its labels and annotations and do not replace them.
 final class Metadata {
     private Metadata() {}
 
@@ -17,10 +18,10 @@ final class Metadata {
 
     /// An object that outlives the set.
     static ObjectMetaBuilder unowned(RedisReplicaSet set, String name, Map<String, String> labels) {
-        return new ObjectMetaBuilder()
+        return UserMetadata.inherited(set.getSpec())
                 .withName(name)
                 .withNamespace(set.getMetadata().getNamespace())
-                .withLabels(labels);
+                .addToLabels(labels);
     }
 
     private static OwnerReference owner(RedisReplicaSet set) {

@@ -43,6 +43,25 @@ public final class Names {
         return set + "-ro";
     }
 
+    /// The optional Service over all data nodes, each of which proxies to the master.
+    public static String allNodesService(String set) {
+        return set + "-all";
+    }
+
+    /// The Service whose external address the connection Secret publishes.
+    public static String externalService(RedisReplicaSet set) {
+        String name = set.getMetadata().getName();
+        return set.getSpec().services().announcesAllNodes() ? allNodesService(name) : masterService(name);
+    }
+
+    /// The additional Services of the master, each once.
+    static List<String> masterAliases(RedisReplicaSet set) {
+        return set.getSpec().services().masterAliases().stream()
+                .filter(alias -> !alias.equals(masterService(set.getMetadata().getName())))
+                .distinct()
+                .toList();
+    }
+
     /// The headless Service that gives each node a name of its own.
     public static String nodesService(String set) {
         return set + "-nodes";

@@ -50,7 +50,7 @@ public final class NodePods {
         }
         return new PodBuilder()
                 .withMetadata(Metadata.owned(set, Names.node(name, ordinal), labels)
-                        .withAnnotations(annotations)
+                        .addToAnnotations(annotations)
                         .build())
                 .withSpec(podSpec(set, ordinal, image, tls))
                 .build();

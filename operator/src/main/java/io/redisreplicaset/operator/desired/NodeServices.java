@@ -1,36 +1,82 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.redisreplicaset.operator.api.IpFamily;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.ServiceTemplate;
+import io.redisreplicaset.operator.api.ServiceType;
 import io.redisreplicaset.operator.api.ServicesSpec;
 import io.redisreplicaset.operator.api.TrafficDistribution;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// How clients, and the nodes among themselves, reach the nodes of a set.
 public final class NodeServices {
     private NodeServices() {}
 
+    /// The Services of a set that has reached its spec.
     public static List<Service> all(RedisReplicaSet set) {
-        return all(set, true);
+        return Stream.concat(required(set, true, set.getSpec().replicas() == 1).stream(), optional(set).stream())
+                .toList();
     }
 
-    /// @param podsAreLabelled whether every pod has [Labels#REACHABLE]. Pods of an earlier release get it while they
-    ///     run, and until then a selector with it would leave Sentinel clients without an address
-    public static List<Service> all(RedisReplicaSet set, boolean podsAreLabelled) {
+    /// The four Services that every set has.
+    ///
+    /// @param podsAreLabelled whether every pod has [Labels#REACHABLE]. Pods of an earlier release get it while
+    ///     they run, and until then a selector with it would leave Sentinel clients without an address
+    /// @param masterServesReads whether `<set>-ro` selects the master
+    public static List<Service> required(RedisReplicaSet set, boolean podsAreLabelled, boolean masterServesReads) {
+        String name = set.getMetadata().getName();
         Service sentinel = sentinel(set);
         if (podsAreLabelled) {
-            sentinel.getSpec().setSelector(Labels.reachable(set.getMetadata().getName()));
+            sentinel.getSpec().setSelector(Labels.reachable(name));
         }
-        List<Service> all = List.of(master(set), replicas(set), nodes(set), sentinel);
+        Service readers = replicas(set);
+        if (masterServesReads) {
+            readers.getSpec().setSelector(Labels.selector(name, NodeRole.MASTER));
+        }
+        return withFamilies(set, List.of(master(set), readers, nodes(set), sentinel));
+    }
+
+    /// The Services that exist only while the spec lists them.
+    public static List<Service> optional(RedisReplicaSet set) {
+        ServiceTemplate template = set.getSpec().services().allNodes();
+        Stream<Service> allNodes = template == null ? Stream.empty() : Stream.of(allNodes(set, template));
+        Stream<Service> aliases = Names.masterAliases(set).stream().map(alias -> alias(set, alias));
+        return withFamilies(set, Stream.concat(allNodes, aliases).toList());
+    }
+
+    /// Whether `<set>-ro` selects the master: in a set of one, and after a scale-up until the first replica is ready.
+    /// A larger set never falls back to its master, which might not bear the readers' load.
+    ///
+    /// @param present `<set>-ro` as the cluster has it
+    public static boolean masterServesReads(RedisReplicaSet set, Optional<Service> present, List<Pod> pods) {
+        boolean selectsMaster = present.map(service -> service.getSpec().getSelector())
+                .filter(selector -> NodeRole.MASTER.word().equals(selector.get(Labels.ROLE)))
+                .isPresent();
+        return set.getSpec().replicas() == 1
+                || (selectsMaster && pods.stream().noneMatch(NodeServices::isReadyReplica));
+    }
+
+    private static boolean isReadyReplica(Pod pod) {
+        return NodeRole.REPLICA.word().equals(pod.getMetadata().getLabels().get(Labels.ROLE))
+                && Readiness.isPodReady(pod);
+    }
+
+    private static List<Service> withFamilies(RedisReplicaSet set, List<Service> services) {
         ServicesSpec spec = set.getSpec().services();
-        for (Service service : all) {
+        for (Service service : services) {
             service.getSpec()
                     .setIpFamilies(
                             spec.ipFamilies().stream().map(IpFamily::word).toList());
@@ -38,13 +84,14 @@ public final class NodeServices {
                 service.getSpec().setIpFamilyPolicy(spec.ipFamilyPolicy().word());
             }
         }
-        return all;
+        return services;
     }
 
     /// Leads to where its EndpointSlice says ([MasterSlice]): without a selector the operator writes that one itself.
     static Service master(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
-        Service service = service(set, Names.masterService(name), Map.of(), NodePorts.MASTER_NAME);
+        Service service = service(
+                set, Names.masterService(name), set.getSpec().services().master(), Map.of(), NodePorts.MASTER_NAME);
         service.getSpec()
                 .getPorts()
                 .getFirst()
@@ -55,13 +102,41 @@ public final class NodeServices {
     /// Leads to replicas that are synced: one that is not is not ready.
     static Service replicas(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
-        Service service =
-                service(set, Names.replicaService(name), Labels.selector(name, NodeRole.REPLICA), NodePorts.REDIS_NAME);
+        Service service = service(
+                set,
+                Names.replicaService(name),
+                set.getSpec().services().replicas(),
+                Labels.selector(name, NodeRole.REPLICA),
+                NodePorts.REDIS_NAME);
         TrafficDistribution distribution = set.getSpec().services().trafficDistribution();
         if (distribution != null) {
             service.getSpec().setTrafficDistribution(distribution.word());
         }
         return service;
+    }
+
+    /// Selects the master port of every data node, so a change of master changes no endpoint. Readiness is ignored: a
+    /// replica that has lost its master is not ready, and a load balancer would need minutes to register it again.
+    private static Service allNodes(RedisReplicaSet set, ServiceTemplate template) {
+        String name = set.getMetadata().getName();
+        Service service =
+                service(set, Names.allNodesService(name), template, Labels.reachable(name), NodePorts.MASTER_NAME);
+        service.getSpec().setPublishNotReadyAddresses(true);
+        return service;
+    }
+
+    /// Selects the master by its role label. Like [MasterSlice] it ignores readiness, which lags behind a promotion.
+    private static Service alias(RedisReplicaSet set, String alias) {
+        String name = set.getMetadata().getName();
+        return new ServiceBuilder()
+                .withMetadata(Metadata.owned(set, alias, Labels.ofSet(name)).build())
+                .withNewSpec()
+                .withType(ServiceType.CLUSTER_IP.word())
+                .withPublishNotReadyAddresses(true)
+                .withSelector(Labels.selector(name, NodeRole.MASTER))
+                .withPorts(port(NodePorts.REDIS_NAME, NodePorts.REDIS, NodePorts.MASTER_NAME))
+                .endSpec()
+                .build();
     }
 
     /// Gives each node a DNS name, from its start on: nodes look for one another before any of them is ready.
@@ -96,15 +171,27 @@ public final class NodeServices {
                 .build();
     }
 
-    private static Service service(RedisReplicaSet set, String name, Map<String, String> selector, String target) {
+    /// @param template the settings of this Service alone
+    private static Service service(
+            RedisReplicaSet set,
+            String name,
+            @Nullable ServiceTemplate template,
+            Map<String, String> selector,
+            String target) {
+        ServicesSpec spec = set.getSpec().services();
+        ObjectMetaBuilder metadata = Metadata.owned(
+                        set, name, Labels.ofSet(set.getMetadata().getName()))
+                .addToAnnotations(spec.annotations());
+        if (template != null) {
+            metadata.addToLabels(template.labels()).addToAnnotations(template.annotations());
+        }
+        ServiceType type = spec.typeOf(template);
         return new ServiceBuilder()
-                .withMetadata(
-                        Metadata.owned(set, name, Labels.ofSet(set.getMetadata().getName()))
-                                .withAnnotations(set.getSpec().services().annotations())
-                                .build())
+                .withMetadata(metadata.build())
                 .withNewSpec()
-                .withType(set.getSpec().services().type().word())
-                .withLoadBalancerSourceRanges(set.getSpec().services().loadBalancerSourceRanges())
+                .withType(type.word())
+                .withLoadBalancerSourceRanges(
+                        type == ServiceType.LOAD_BALANCER ? spec.loadBalancerSourceRanges() : List.of())
                 .withSelector(selector)
                 .withPorts(port(NodePorts.REDIS_NAME, NodePorts.REDIS, target))
                 .endSpec()

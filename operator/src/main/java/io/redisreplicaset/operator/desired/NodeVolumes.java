@@ -75,6 +75,7 @@ public final class NodeVolumes {
             case DELETE -> Metadata.owned(set, claim, labels);
         };
         // Whose data it is, for a later set of this name.
-        return metadata.addToAnnotations(SetIdentity.ANNOTATION, SetIdentity.of(set));
+        return UserMetadata.addToPvc(metadata, set.getSpec())
+                .addToAnnotations(SetIdentity.ANNOTATION, SetIdentity.of(set));
     }
 }

@@ -9,10 +9,10 @@ import java.util.Optional;
 public record OutsideAddress(String host, int port) {
     /// Empty while the cluster has given none, and for a node port without an announced host.
     ///
-    /// @param service of the master, as the cluster has it
+    /// @param service the one of [Names#externalService], as the cluster has it
     public static Optional<OutsideAddress> of(ServicesSpec spec, Service service) {
         Optional<String> announced = Optional.ofNullable(spec.announcedHost());
-        return switch (spec.type()) {
+        return switch (spec.externalType()) {
             case CLUSTER_IP -> Optional.empty();
             case NODE_PORT ->
                 announced.flatMap(host -> Optional.ofNullable(

@@ -36,9 +36,10 @@ public sealed interface PodDifference {
         if (!from.equals(to)) {
             return new Replace(from, to);
         }
-        Map<String, @Nullable String> labels = changes(labels(wanted), labels(actual), UserMetadata.labelKeys(actual));
+        Map<String, @Nullable String> labels =
+                changes(labels(wanted), labels(actual), UserMetadata.labelKeys(actual.getMetadata()));
         Map<String, @Nullable String> annotations =
-                changes(annotations(wanted), annotations(actual), UserMetadata.annotationKeys(actual));
+                changes(annotations(wanted), annotations(actual), UserMetadata.annotationKeys(actual.getMetadata()));
         return labels.isEmpty() && annotations.isEmpty() ? new None() : new Relabel(labels, annotations);
     }
 

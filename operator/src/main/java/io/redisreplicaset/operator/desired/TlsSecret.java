@@ -53,12 +53,16 @@ public final class TlsSecret {
     public static List<String> dnsNames(RedisReplicaSet set, TlsSpec tls) {
         String name = set.getMetadata().getName();
         String namespace = "." + set.getMetadata().getNamespace();
-        Stream<String> own = Stream.of(
-                        Names.masterService(name),
-                        Names.replicaService(name),
-                        Names.sentinelService(name),
-                        Names.nodesService(name),
-                        "*." + Names.nodesService(name))
+        Stream<String> optional = NodeServices.optional(set).stream()
+                .map(service -> service.getMetadata().getName());
+        Stream<String> own = Stream.concat(
+                        Stream.of(
+                                Names.masterService(name),
+                                Names.replicaService(name),
+                                Names.sentinelService(name),
+                                Names.nodesService(name),
+                                "*." + Names.nodesService(name)),
+                        optional)
                 .flatMap(host -> Stream.of(
                         host, host + namespace, host + namespace + ".svc", host + namespace + ".svc" + CLUSTER_DOMAIN));
         return Stream.concat(own, tls.dnsNames().stream()).distinct().toList();

@@ -1,53 +1,126 @@
 package io.redisreplicaset.operator.desired;
 
-import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.redisreplicaset.operator.api.MetadataSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Which labels and annotations of a pod came from the spec, remembered on the pod: else one that the user takes out
-/// again could not be told from one that somebody else put there.
-final class UserMetadata {
-    private static final String LABELS = RedisReplicaSet.GROUP + "/pod-labels";
-    private static final String ANNOTATIONS = RedisReplicaSet.GROUP + "/pod-annotations";
+/// The labels and annotations that the spec adds to the objects of a set.
+///
+/// Each object records their keys in annotations. Without that record, a key that was removed from the spec could not
+/// be distinguished from one that another controller added.
+public final class UserMetadata {
+    private static final KeyRecord POD = KeyRecord.named("pod");
+    private static final KeyRecord PVC = KeyRecord.named("pvc");
+    private static final KeyRecord INHERITED = KeyRecord.named("inherited");
+    private static final List<KeyRecord> RECORDS = List.of(POD, PVC, INHERITED);
     private static final String SEPARATOR = ",";
 
     private UserMetadata() {}
 
-    /// The annotations that remember it.
+    /// The two annotations that list the label keys and the annotation keys of one field of the spec.
+    private record KeyRecord(String labels, String annotations) {
+        static KeyRecord named(String field) {
+            String prefix = RedisReplicaSet.GROUP + "/" + field;
+            return new KeyRecord(prefix + "-labels", prefix + "-annotations");
+        }
+
+        Map<String, String> of(MetadataSpec metadata) {
+            Map<String, String> record = new LinkedHashMap<>();
+            if (!metadata.labels().isEmpty()) {
+                record.put(
+                        labels,
+                        String.join(SEPARATOR, new TreeSet<>(metadata.labels().keySet())));
+            }
+            if (!metadata.annotations().isEmpty()) {
+                record.put(
+                        annotations,
+                        String.join(
+                                SEPARATOR, new TreeSet<>(metadata.annotations().keySet())));
+            }
+            return record;
+        }
+
+        ObjectMetaBuilder addTo(ObjectMetaBuilder builder, @Nullable MetadataSpec metadata) {
+            return metadata == null
+                    ? builder
+                    : builder.addToLabels(new TreeMap<>(metadata.labels()))
+                            .addToAnnotations(new TreeMap<>(metadata.annotations()))
+                            .addToAnnotations(of(metadata));
+        }
+    }
+
+    /// Metadata that has only `spec.inheritedMetadata`.
+    public static ObjectMetaBuilder inherited(RedisReplicaSetSpec spec) {
+        return INHERITED.addTo(new ObjectMetaBuilder(), spec.inheritedMetadata());
+    }
+
+    /// Adds `spec.pvcMetadata`.
+    static ObjectMetaBuilder addToPvc(ObjectMetaBuilder metadata, RedisReplicaSetSpec spec) {
+        return PVC.addTo(metadata, spec.pvcMetadata());
+    }
+
+    /// The annotations that record the keys of `spec.podLabels` and `spec.podAnnotations`.
     static Map<String, String> remembered(RedisReplicaSetSpec spec) {
-        Map<String, String> annotations = new LinkedHashMap<>();
-        if (!spec.podLabels().isEmpty()) {
-            annotations.put(
-                    LABELS,
-                    String.join(SEPARATOR, new TreeSet<>(spec.podLabels().keySet())));
+        return POD.of(new MetadataSpec(spec.podLabels(), spec.podAnnotations()));
+    }
+
+    /// [#updated] for an object that has only inherited labels and annotations of the user.
+    public static Optional<ObjectMeta> inheritedBy(RedisReplicaSetSpec spec, ObjectMeta actual) {
+        return updated(inherited(spec).build(), actual);
+    }
+
+    /// The actual metadata with the user's labels and annotations of the desired one. All other entries are kept.
+    ///
+    /// @return empty if nothing changes
+    public static Optional<ObjectMeta> updated(ObjectMeta desired, ObjectMeta actual) {
+        ObjectMeta updated = actual.edit()
+                .withLabels(merged(desired, actual, ObjectMeta::getLabels, UserMetadata::labelKeys))
+                .withAnnotations(merged(desired, actual, ObjectMeta::getAnnotations, UserMetadata::annotationKeys))
+                .build();
+        return updated.equals(actual) ? Optional.empty() : Optional.of(updated);
+    }
+
+    private static Map<String, String> merged(
+            ObjectMeta desired,
+            ObjectMeta actual,
+            Function<ObjectMeta, Map<String, String>> entries,
+            Function<ObjectMeta, List<String>> userKeys) {
+        Map<String, String> merged = new LinkedHashMap<>(entries.apply(actual));
+        for (String key :
+                Stream.of(desired, actual).map(userKeys).flatMap(List::stream).toList()) {
+            merged.compute(key, (_, _) -> entries.apply(desired).get(key));
         }
-        if (!spec.podAnnotations().isEmpty()) {
-            annotations.put(
-                    ANNOTATIONS,
-                    String.join(SEPARATOR, new TreeSet<>(spec.podAnnotations().keySet())));
-        }
-        return annotations;
+        return merged;
     }
 
-    static List<String> labelKeys(Pod pod) {
-        return keys(pod, LABELS);
+    static List<String> labelKeys(ObjectMeta metadata) {
+        return RECORDS.stream()
+                .flatMap(record -> keys(metadata, record.labels()))
+                .toList();
     }
 
-    /// The remembering annotations themselves among them.
-    static List<String> annotationKeys(Pod pod) {
-        TreeSet<String> keys = new TreeSet<>(keys(pod, ANNOTATIONS));
-        keys.add(LABELS);
-        keys.add(ANNOTATIONS);
-        return List.copyOf(keys);
+    /// Includes the annotations that record the keys.
+    static List<String> annotationKeys(ObjectMeta metadata) {
+        return RECORDS.stream()
+                .flatMap(record -> Stream.concat(
+                        keys(metadata, record.annotations()), Stream.of(record.labels(), record.annotations())))
+                .toList();
     }
 
-    private static List<String> keys(Pod pod, String annotation) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
+    private static Stream<String> keys(ObjectMeta metadata, String annotation) {
+        Map<String, String> annotations = metadata.getAnnotations();
         String text = annotations == null ? "" : annotations.getOrDefault(annotation, "");
-        return text.isEmpty() ? List.of() : List.of(text.split(SEPARATOR, -1));
+        return text.isEmpty() ? Stream.empty() : Stream.of(text.split(SEPARATOR, -1));
     }
 }

@@ -26,7 +26,7 @@
 /// | [Names], [Labels] | what the objects of a set are called; how they are labelled |
 /// | [PodResize] | whether a running pod gets other resources in place |
 /// | `Metadata` | where an object lives, whose it is and what it is labelled |
-/// | `UserMetadata` | which labels and annotations of a pod came from the spec |
+/// | [UserMetadata] | the labels and annotations that the spec adds to objects |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the node's container; its image; where it listens |
 /// | [PodSpread], [DefaultResources] | a pod's spread constraints; the requests of a set that names none |
 /// | [PvcName], `ScratchSpace` | the names of PVCs and their replacements; where temporary files go |

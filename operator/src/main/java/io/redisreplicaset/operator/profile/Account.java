@@ -45,7 +45,8 @@ public record Account(String rules, List<Password> passwords, boolean isPassword
         Password latest = new Password(hash(password), Optional.empty());
         Stream<Password> earlier =
                 passwords.stream().filter(each -> !each.hash().equals(latest.hash()));
-        return withPasswords(Stream.concat(Stream.of(latest), earlier).limit(MOST_PASSWORDS).toList());
+        return withPasswords(
+                Stream.concat(Stream.of(latest), earlier).limit(MOST_PASSWORDS).toList());
     }
 
     static String hash(String password) {

@@ -77,7 +77,9 @@ public final class ProfileText {
     }
 
     private static Account withRules(@Nullable Account account, String rules) {
-        return account != null && rules.equals(NO_PASSWORD) ? account.withPasswordless(true) : new Account(rules, List.of());
+        return account != null && rules.equals(NO_PASSWORD)
+                ? account.withPasswordless(true)
+                : new Account(rules, List.of());
     }
 
     private static Account withPassword(Account account, String text) {

@@ -38,7 +38,9 @@ public record ProfileWish(
     public static ProfileWish of(
             RedisReplicaSetSpec spec, Map<String, String> passwords, Optional<String> setPassword) {
         AuthSpec auth = Objects.requireNonNullElse(spec.auth(), AuthSpec.UNSAID);
-        String defaultRules = Optional.ofNullable(auth.defaultUser()).map(AuthSpec.DefaultUser::rules).orElse(EVERYTHING);
+        String defaultRules = Optional.ofNullable(auth.defaultUser())
+                .map(AuthSpec.DefaultUser::rules)
+                .orElse(EVERYTHING);
         Map<String, String> rules = new TreeMap<>(Map.of(Account.DEFAULT, defaultRules));
         auth.users().forEach(user -> rules.put(user.name(), user.rules()));
         Map<String, String> config = new TreeMap<>(spec.config());

@@ -23,7 +23,8 @@ public record Proposal(String subject, Profile profile) {
             Account present = stored.users().getOrDefault(name, new Account("", List.of()));
             // One proposal for both, so that a user never loses its password while its new rules are refused.
             if (!present.rules().equals(rules) || present.isPasswordless() != wish.isPasswordless(name)) {
-                String subject = name.equals(Account.DEFAULT) ? "spec.auth.defaultUser" : "spec.auth.users[" + name + "]";
+                String subject =
+                        name.equals(Account.DEFAULT) ? "spec.auth.defaultUser" : "spec.auth.users[" + name + "]";
                 all.add(new Proposal(subject, stored.withUser(name, wish.account(name, rules, present.passwords()))));
             }
         });

@@ -32,7 +32,8 @@ final class Rotation {
             }
             if (user.getValue().isPasswordless() && !wish.isPasswordless(name)) {
                 Profile closed = stored.withUser(name, user.getValue().withPasswordless(false));
-                return Optional.of(new Store(closed, Reason.CONFIG_APPLIED, "User " + name + " needs a password again"));
+                return Optional.of(
+                        new Store(closed, Reason.CONFIG_APPLIED, "User " + name + " needs a password again"));
             }
             Account next = wish.withPassword(name, user.getValue());
             if (!next.equals(user.getValue())) {
@@ -57,8 +58,7 @@ final class Rotation {
                 String news = after.size() < before.size()
                         ? "an earlier password is no longer taken"
                         : "the nodes take the new password, and the old one for " + grace.toSeconds() + " s more";
-                Profile next = stored.withUser(
-                        user.getKey(), user.getValue().withPasswords(after));
+                Profile next = stored.withUser(user.getKey(), user.getValue().withPasswords(after));
                 return Optional.of(new Store(next, Reason.SECRET_ROTATED, "User " + user.getKey() + ": " + news));
             }
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,6 +23,7 @@ import io.redisreplicaset.operator.desired.OutsideAddress;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,29 +63,64 @@ final class ChildObjects {
     List<String> apply(RedisReplicaSet set) {
         String uid = set.getMetadata().getUid();
         apply(NodeAccount.account(set), sources.accounts, uid);
-        List<String> refusals = new ArrayList<>();
-        boolean podsAreLabelled = sources.pods.getSecondaryResources(set).stream()
-                .allMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.REACHABLE));
-        for (Service service : NodeServices.all(set, podsAreLabelled)) {
-            keep(true, service, sources.services, uid).ifPresent(refusals::add);
-        }
+        List<String> refusals = new ArrayList<>(applyServices(set));
         keep(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, uid)
                 .ifPresent(refusals::add);
         NetworkPolicy policy = IngressPolicy.policy(set, Optional.ofNullable(client.getNamespace()));
-        try {
-            keep(set.getSpec().networkPolicy().enabled(), policy, sources.policies, uid)
-                    .ifPresent(refusals::add);
-        } catch (IllegalStateException foreign) {
-            // A set that runs may well have a hand-made policy of its own name.
-            refusals.add(PlainReason.of(foreign));
+        keepOptional(set.getSpec().networkPolicy().enabled(), policy, sources.policies, uid)
+                .ifPresent(refusals::add);
+        refusals.addAll(new MetadataReconciler(client, sources, metrics).reconcile(set));
+        return refusals;
+    }
+
+    private List<String> applyServices(RedisReplicaSet set) {
+        String uid = set.getMetadata().getUid();
+        List<Pod> pods = List.copyOf(sources.pods.getSecondaryResources(set));
+        boolean podsAreLabelled =
+                pods.stream().allMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.REACHABLE));
+        Optional<Service> readers =
+                service(set, Names.replicaService(set.getMetadata().getName()));
+        List<String> refusals = new ArrayList<>();
+        Set<String> desired = new HashSet<>();
+        for (Service service :
+                NodeServices.required(set, podsAreLabelled, NodeServices.masterServesReads(set, readers, pods))) {
+            desired.add(service.getMetadata().getName());
+            keep(true, service, sources.services, uid).ifPresent(refusals::add);
+        }
+        for (Service service : NodeServices.optional(set)) {
+            desired.add(service.getMetadata().getName());
+            keepOptional(true, service, sources.services, uid).ifPresent(refusals::add);
+        }
+        for (Service service : sources.services.getSecondaryResources(set)) {
+            if (!desired.contains(service.getMetadata().getName()) && wasApplied(service)) {
+                keep(false, service, sources.services, uid).ifPresent(refusals::add);
+            }
         }
         return refusals;
     }
 
+    /// False for a Service that a user created with the set's labels and owner reference.
+    private static boolean wasApplied(Service service) {
+        return service.getMetadata().getAnnotations().containsKey(APPLIED);
+    }
+
+    /// Like [#keep], for an object that the set can run without. Its name may be taken, by a hand-made NetworkPolicy or
+    /// by the Service of the Redis that the set replaces.
+    private <T extends HasMetadata> Optional<String> keepOptional(
+            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {
+        try {
+            return keep(isWanted, object, cache, setUid);
+        } catch (IllegalStateException foreign) {
+            return Optional.of(PlainReason.of(foreign));
+        }
+    }
+
+    private Optional<Service> service(RedisReplicaSet set, String name) {
+        return sources.services.get(new ResourceID(name, set.getMetadata().getNamespace()));
+    }
+
     Optional<OutsideAddress> outsideAddress(RedisReplicaSet set) {
-        String name = Names.masterService(set.getMetadata().getName());
-        return sources.services
-                .get(new ResourceID(name, set.getMetadata().getNamespace()))
+        return service(set, Names.externalService(set))
                 .flatMap(service -> OutsideAddress.of(set.getSpec().services(), service));
     }
 

@@ -1,10 +1,15 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.UserMetadata;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Secrets by their names, since the operator may list and watch none.
@@ -18,6 +23,31 @@ record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
                         .withName(name)
                         .get()
                 : null;
+    }
+
+    /// Applies `spec.inheritedMetadata` to a Secret that the set owns. Other Secrets are returned unchanged.
+    ///
+    /// @param refusal receives the message if the API server refuses the change
+    @Nullable
+    Secret inheritMetadata(RedisReplicaSet set, @Nullable Secret secret, Consumer<String> refusal) {
+        if (secret == null || !secret.hasOwnerReferenceFor(set)) {
+            return secret;
+        }
+        Optional<ObjectMeta> metadata = UserMetadata.inheritedBy(set.getSpec(), secret.getMetadata());
+        if (metadata.isEmpty()) {
+            return secret;
+        }
+        try {
+            Secret updated = client.resource(
+                            secret.edit().withMetadata(metadata.get()).build())
+                    .update();
+            metrics.wrote("secret");
+            return updated;
+        } catch (KubernetesClientException refused) {
+            refusal.accept("Secret " + secret.getMetadata().getName() + " did not get spec.inheritedMetadata: "
+                    + ChildObjects.words(refused));
+            return secret;
+        }
     }
 
     /// Fails where the Secret is no longer as it was read, or is not the set's.

@@ -133,12 +133,12 @@ final class SetSecrets implements ProfileStore {
     }
 
     private List<String> readAll() {
+        List<String> lacking = new ArrayList<>();
         // The profile first: passwords that were read before it could undo the rotation of another operator.
-        ofProfile = read(Names.profileSecret(set.getMetadata().getName()));
-        ofConnection = read(Names.connectionSecret(set.getMetadata().getName()));
+        ofProfile = read(Names.profileSecret(set.getMetadata().getName()), lacking);
+        ofConnection = read(Names.connectionSecret(set.getMetadata().getName()), lacking);
         Optional<Profile> found = Optional.ofNullable(ofProfile).flatMap(secret -> profileIn(set, secret));
         found.ifPresent(this::use);
-        List<String> lacking = new ArrayList<>();
         wish = readWish(lacking);
         if (found.isEmpty()) {
             store(Objects.requireNonNullElseGet(profile, () -> Profile.first(wish, clock.instant())));
@@ -188,7 +188,7 @@ final class SetSecrets implements ProfileStore {
 
     /// @param fresh what to make the Secret with where there is none; empty to make none
     private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<String> lacking) {
-        Optional<String> password = Optional.ofNullable(read(reference.name()))
+        Optional<String> password = Optional.ofNullable(read(reference.name(), lacking))
                 .or(() -> fresh.map(text -> write(NodeSecret.holding(set, reference, text), null)))
                 .flatMap(secret -> NodeSecret.password(secret, reference.key()));
         if (password.isEmpty()) {
@@ -262,7 +262,7 @@ final class SetSecrets implements ProfileStore {
         }
     }
 
-    private @Nullable Secret read(String name) {
-        return secrets.read(set, name);
+    private @Nullable Secret read(String name, List<String> problems) {
+        return secrets.inheritMetadata(set, secrets.read(set, name), problems::add);
     }
 }

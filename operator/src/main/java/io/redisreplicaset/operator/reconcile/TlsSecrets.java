@@ -85,6 +85,7 @@ final class TlsSecrets {
     ///
     /// @param isShownToNodes some node asks its clients for a certificate, or is to
     void read(RedisReplicaSet set, boolean isShownToNodes, Instant now) {
+        refusal = Optional.empty();
         try {
             // The nodes' first: a source that was read before it could undo the renewal of another operator.
             boolean isIntact = readGiven(set);
@@ -96,7 +97,6 @@ final class TlsSecrets {
                 give(set, found);
             }
             wanted = Optional.of(found);
-            refusal = Optional.empty();
         } catch (UnfitException | KubernetesClientException | IllegalStateException amiss) {
             refuse(amiss);
         }
@@ -113,7 +113,7 @@ final class TlsSecrets {
 
     private boolean readGiven(RedisReplicaSet set) {
         String name = Names.nodesTlsSecret(set.getMetadata().getName());
-        Secret found = own(set, name);
+        Secret found = ownWithMetadata(set, name);
         ofNodes = found;
         if (found == null) {
             return false;
@@ -148,7 +148,7 @@ final class TlsSecrets {
             throws UnfitException {
         String setName = set.getMetadata().getName();
         String name = Names.authoritySecret(setName);
-        Secret present = own(set, name);
+        Secret present = ownWithMetadata(set, name);
         OwnAuthorities before =
                 present == null ? OwnAuthorities.NONE : OwnAuthorities.read(name, TlsSecret.files(present));
         OwnAuthorities after = before.at(now, setName, RANDOM);
@@ -177,6 +177,11 @@ final class TlsSecrets {
     /// A context keeps the sessions by which a connection is opened quickly, so it stays for as long as it can.
     private static Identity identityOf(Credentials next, @Nullable Identity present) {
         return present != null && present.credentials().equals(next) ? present : new Identity(next, next.context());
+    }
+
+    /// A refused label is reported, and does not hold up a renewal.
+    private @Nullable Secret ownWithMetadata(RedisReplicaSet set, String name) {
+        return secrets.inheritMetadata(set, own(set, name), why -> refusal = Optional.of(why));
     }
 
     private @Nullable Secret own(RedisReplicaSet set, String name) {

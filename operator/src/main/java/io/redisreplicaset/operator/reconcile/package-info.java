@@ -43,6 +43,7 @@
 /// | `SpecRefusal` | what is wrong with a spec, in the status |
 /// | `LegacyPods` | pods that are too old for a rolling update, and the upgrade steps in the status |
 /// | `AttemptEnd` | whether an attempt ended between two records, and how |
+/// | `MetadataReconciler` | the user's labels and annotations on existing PVCs and EndpointSlices |
 /// | `ChildObjects`, `ObjectDrift` | Services, account and budget; whether one still is what was applied |
 /// | `SetSecrets` | the Secrets: passwords, the profile, and how applications connect |
 /// | `TlsCare`, `TlsSecrets` | renews certificates, and paces a migration to TLS; the Secrets of that |

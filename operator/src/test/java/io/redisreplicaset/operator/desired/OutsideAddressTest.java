@@ -34,6 +34,15 @@ final class OutsideAddressTest {
     }
 
     @Test
+    void the_type_is_that_of_the_service_that_writers_use() {
+        assertThat(uri("{master: {type: LoadBalancer}}", "{ip: 10.0.0.1}")).contains("redis://default:p@10.0.0.1:6379");
+        assertThat(uri("{allNodes: {type: LoadBalancer}}", "{ip: 10.0.0.1}"))
+                .contains("redis://default:p@10.0.0.1:6379");
+        assertThat(uri("{type: LoadBalancer, master: {type: ClusterIP}}", "{ip: 10.0.0.1}"))
+                .isEmpty();
+    }
+
+    @Test
     void a_node_port_needs_such_a_name() {
         assertThat(uri("{type: NodePort}", "")).isEmpty();
         assertThat(uri("{type: NodePort, announcedHost: my.example}", ""))

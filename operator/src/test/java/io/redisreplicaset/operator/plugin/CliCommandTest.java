@@ -13,7 +13,8 @@ final class CliCommandTest {
         RedisReplicaSet open = SpecYaml.set("cache", "auth: {defaultUser: {passwordless: true}}");
 
         assertThat(CliCommand.arguments(open, List.of("PING"))).containsExactly("--user", "default", "PING");
-        assertThat(CliCommand.arguments(SpecYaml.set("cache", "{}"), List.of("PING"))).containsExactly("PING");
+        assertThat(CliCommand.arguments(SpecYaml.set("cache", "{}"), List.of("PING")))
+                .containsExactly("PING");
     }
 
     @Test

@@ -97,8 +97,10 @@ final class ProfilePlannerTest {
     @Test
     void protected_mode_is_off_exactly_while_the_default_user_needs_no_password() {
         for (boolean passwordless : List.of(true, false)) {
-            wish = wish("{config: {hz: wrong}, auth: {defaultUser: {passwordless: %s}}}".formatted(passwordless),
-                    "old", "old");
+            wish = wish(
+                    "{config: {hz: wrong}, auth: {defaultUser: {passwordless: %s}}}".formatted(passwordless),
+                    "old",
+                    "old");
 
             while (!(step() instanceof Rest)) {
                 String text = ProfileText.of(stored);

@@ -1,0 +1,132 @@
+package io.redisreplicaset.operator.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.redisreplicaset.operator.api.NodeRole;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.api.TlsSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class ClientServicesTest {
+    private static Map<String, Service> services(String spec) {
+        return NodeServices.all(SpecYaml.set("cache", spec)).stream()
+                .collect(Collectors.toMap(service -> service.getMetadata().getName(), service -> service));
+    }
+
+    @Test
+    void an_annotation_of_one_service_reaches_no_other() {
+        Map<String, Service> services = services("""
+                services:
+                  annotations: {shared: a, scheme: internal}
+                  master: {annotations: {hostname: redis.example, scheme: public}, labels: {writes: here}}
+                """);
+
+        assertThat(Objects.requireNonNull(services.get("cache")).getMetadata()).satisfies(master -> {
+            assertThat(master.getAnnotations())
+                    .isEqualTo(Map.of("shared", "a", "hostname", "redis.example", "scheme", "public"));
+            assertThat(master.getLabels()).containsEntry("writes", "here");
+        });
+        assertThat(Objects.requireNonNull(services.get("cache-ro")).getMetadata())
+                .satisfies(replicas -> {
+                    assertThat(replicas.getAnnotations()).isEqualTo(Map.of("shared", "a", "scheme", "internal"));
+                    assertThat(replicas.getLabels()).doesNotContainKey("writes");
+                });
+    }
+
+    @Test
+    void each_service_has_its_own_type_and_only_load_balancers_have_source_ranges() {
+        Map<String, Service> services = services("""
+                services:
+                  type: NodePort
+                  loadBalancerSourceRanges: [10.0.0.0/8]
+                  master: {type: ClusterIP}
+                  allNodes: {type: LoadBalancer}
+                """);
+
+        assertThat(Stream.of("cache", "cache-ro", "cache-all").map(services::get))
+                .extracting(service ->
+                        service.getSpec().getType() + service.getSpec().getLoadBalancerSourceRanges())
+                .containsExactly("ClusterIP[]", "NodePort[]", "LoadBalancer[10.0.0.0/8]");
+    }
+
+    @Test
+    void the_service_over_all_nodes_is_optional_and_does_not_select_by_role() {
+        assertThat(services("{}")).containsOnlyKeys("cache", "cache-ro", "cache-nodes", "cache-sentinel");
+
+        assertThat(services("services: {allNodes: {}}")).hasEntrySatisfying("cache-all", all -> {
+            assertThat(all.getSpec().getSelector()).isEqualTo(Labels.reachable("cache"));
+            assertThat(all.getSpec().getPorts().getFirst().getTargetPort().getStrVal())
+                    .isEqualTo(NodePorts.MASTER_NAME);
+            assertThat(all.getSpec().getPublishNotReadyAddresses())
+                    .as("replicas are not ready during an election")
+                    .isTrue();
+        });
+    }
+
+    @Test
+    void an_alias_selects_the_master_and_is_never_exposed() {
+        assertThat(services("services: {type: LoadBalancer, annotations: {a: b}, masterAliases: [redis]}"))
+                .hasEntrySatisfying("redis", alias -> {
+                    assertThat(alias.getSpec().getSelector()).isEqualTo(Labels.selector("cache", NodeRole.MASTER));
+                    assertThat(alias.getSpec().getType()).isEqualTo("ClusterIP");
+                    assertThat(alias.getMetadata().getAnnotations()).isEmpty();
+                });
+    }
+
+    @Test
+    void an_alias_that_repeats_a_name_adds_no_service() {
+        assertThat(services("services: {masterAliases: [cache, redis, redis]}"))
+                .containsOnlyKeys("cache", "cache-ro", "cache-nodes", "cache-sentinel", "redis");
+    }
+
+    @Test
+    void readers_of_a_set_of_one_reach_the_master() {
+        assertThat(services("replicas: 1"))
+                .hasEntrySatisfying(
+                        "cache-ro",
+                        readers -> assertThat(readers.getSpec().getSelector())
+                                .isEqualTo(Labels.selector("cache", NodeRole.MASTER)));
+    }
+
+    @Test
+    void after_a_scale_up_from_one_readers_stay_on_the_master_until_a_replica_is_ready() {
+        RedisReplicaSet set = SpecYaml.set("cache", "replicas: 3");
+        Optional<Service> onMaster = Optional.ofNullable(services("replicas: 1").get("cache-ro"));
+        Optional<Service> onReplicas = Optional.of(NodeServices.replicas(set));
+        Pod syncing = SampleObjectsTest.pod(set, 1, NodeRole.REPLICA, "node:1");
+        Pod ready = syncing.edit()
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+
+        assertThat(NodeServices.masterServesReads(set, onMaster, List.of(syncing)))
+                .isTrue();
+        assertThat(NodeServices.masterServesReads(set, onMaster, List.of(ready)))
+                .isFalse();
+        assertThat(NodeServices.masterServesReads(set, onReplicas, List.of(syncing)))
+                .isFalse();
+    }
+
+    @Test
+    void the_certificate_names_the_optional_services() {
+        RedisReplicaSet set = SpecYaml.set("cache", "services: {allNodes: {}, masterAliases: [redis]}");
+        set.getMetadata().setNamespace("shop");
+
+        assertThat(TlsSecret.dnsNames(set, TlsSpec.DEFAULT)).contains("cache-all.shop.svc", "redis", "redis.shop.svc");
+        assertThat(TlsSecret.dnsNames(SpecYaml.set("cache", "{}"), TlsSpec.DEFAULT))
+                .doesNotContain("cache-all");
+    }
+}
