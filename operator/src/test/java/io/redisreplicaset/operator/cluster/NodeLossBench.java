@@ -93,6 +93,8 @@ final class NodeLossBench {
                 long backNanos = startApiServerAfter(OUTAGE);
                 service.awaitWrite();
                 sentinel.awaitWrite();
+                // Otherwise the kill missed the master, and a time of zero would mean nothing.
+                assertThat(service.takeLongestGap()).isGreaterThanOrEqualTo(OUTAGE);
                 byService.add(service.resumedAfter(backNanos));
                 bySentinel.add(sentinel.resumedAfter(backNanos));
                 set.awaitRunning(3);

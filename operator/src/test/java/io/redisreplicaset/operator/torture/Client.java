@@ -34,6 +34,7 @@ final class Client {
     private final List<Operation> history = new ArrayList<>();
     private final Thread thread;
     private volatile boolean ends;
+    private @Nullable RuntimeException crash;
     private @Nullable NodeConnection connection;
     private Contact contact;
 
@@ -60,6 +61,9 @@ final class Client {
     /// What it did, once it has ended.
     List<Operation> history() throws InterruptedException {
         thread.join();
+        if (crash != null) {
+            throw new IllegalStateException("client " + number + " ended early, so the load was incomplete", crash);
+        }
         return history;
     }
 
@@ -74,6 +78,8 @@ final class Client {
             }
         } catch (InterruptedException wanted) {
             Thread.currentThread().interrupt();
+        } catch (RuntimeException bug) {
+            crash = bug;
         } finally {
             disconnect();
         }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.ResourceNotFoundException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -98,7 +99,7 @@ final class ObservedSet implements SetAccess {
         try {
             return Optional.of(Picture.parse(
                     client.getKubernetesSerialization().asJson(resource().require())));
-        } catch (KubernetesClientException | IOException unavailable) {
+        } catch (KubernetesClientException | ResourceNotFoundException | IOException unavailable) {
             return Optional.empty();
         }
     }
