@@ -22,6 +22,9 @@ crds:
   # Leave it, and with it every set, when the chart is uninstalled.
   keep: true
 
+# With crds.install, on Kubernetes 1.30 or later: an admission policy that refuses copies of a master's EndpointSlice.
+endpointSlicePolicy: true
+
 rbac:
   # cluster: sets in every namespace, with a ClusterRole. namespace: sets in watchNamespaces, with a Role in each.
   scope: cluster

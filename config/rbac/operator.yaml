@@ -25,7 +25,7 @@ rules:
   # It makes the backups of a schedule, and deletes those that retention lets go. A Job goes with its backup.
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasetbackups]
-    verbs: [create, delete, get, list, watch]
+    verbs: [create, delete, get, list, patch, watch]
   - apiGroups: [redisreplicaset.io]
     resources: [redisreplicasetbackups/status]
     verbs: [update]

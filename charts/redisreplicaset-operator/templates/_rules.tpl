@@ -21,10 +21,10 @@ none; it deletes pods, volumes, and a Service, budget or policy that is switched
 - apiGroups: [""]
   resources: [serviceaccounts]
   verbs: [create, get, list, patch, watch]
-# It makes the backups of a schedule, and deletes those that retention lets go. A Job goes with its backup.
+# It makes the backups of a schedule, annotates finished ones, and deletes those that retention lets go. A Job goes with its backup.
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasetbackups]
-  verbs: [create, delete, get, list, watch]
+  verbs: [create, delete, get, list, patch, watch]
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasetbackups/status]
   verbs: [update]

@@ -120,6 +120,7 @@ spec:
           - delete
           - get
           - list
+          - patch
           - watch
         - apiGroups:
           - redisreplicaset.io

@@ -45,7 +45,7 @@ spec:
     - "--replicaset-name"
     - "checkout-0"
     - "--replicaset-password-file"
-    - "/etc/rrs-internal/password"
+    - "/etc/rrs-internal/password-in-$(RRS_NODE_NAMESPACE)"
     - "--replicaset-profile-file"
     - "/etc/rrs-profile/profile"
     - "--replicaset-profile-copy"
@@ -65,6 +65,11 @@ spec:
     env:
     - name: "RRS_NODE_PASSWORD_FILE"
       value: "/etc/rrs/password"
+    - name: "RRS_NODE_NAMESPACE"
+      valueFrom:
+        fieldRef:
+          apiVersion: "v1"
+          fieldPath: "metadata.namespace"
     image: "registry.example.com/node:1"
     imagePullPolicy: "IfNotPresent"
     livenessProbe:
@@ -170,7 +175,7 @@ spec:
       defaultMode: 288
       items:
       - key: "password"
-        path: "password"
+        path: "password-in-shop"
       secretName: "checkout-internal"
   - name: "profile"
     secret:

@@ -43,7 +43,7 @@ spec:
     - "--replicaset-name"
     - "feed-0"
     - "--replicaset-password-file"
-    - "/etc/rrs-internal/password"
+    - "/etc/rrs-internal/password-in-$(RRS_NODE_NAMESPACE)"
     - "--replicaset-profile-file"
     - "/etc/rrs-profile/profile"
     - "--replicaset-profile-copy"
@@ -63,6 +63,11 @@ spec:
     env:
     - name: "RRS_NODE_PASSWORD_FILE"
       value: "/etc/rrs/password"
+    - name: "RRS_NODE_NAMESPACE"
+      valueFrom:
+        fieldRef:
+          apiVersion: "v1"
+          fieldPath: "metadata.namespace"
     image: "registry.example.com/node:1"
     imagePullPolicy: "IfNotPresent"
     livenessProbe:
@@ -168,7 +173,7 @@ spec:
       defaultMode: 288
       items:
       - key: "password"
-        path: "password"
+        path: "password-in-shop"
       secretName: "feed-internal"
   - name: "profile"
     secret:

@@ -43,7 +43,7 @@ spec:
     - "--replicaset-name"
     - "sessions-again-0"
     - "--replicaset-password-file"
-    - "/etc/rrs-internal/password"
+    - "/etc/rrs-internal/password-in-$(RRS_NODE_NAMESPACE)"
     - "--replicaset-profile-file"
     - "/etc/rrs-profile/profile"
     - "--replicaset-profile-copy"
@@ -63,6 +63,11 @@ spec:
     env:
     - name: "RRS_NODE_PASSWORD_FILE"
       value: "/etc/rrs/password"
+    - name: "RRS_NODE_NAMESPACE"
+      valueFrom:
+        fieldRef:
+          apiVersion: "v1"
+          fieldPath: "metadata.namespace"
     - name: "JDK_JAVA_OPTIONS"
       value: "-Djava.io.tmpdir=/data"
     image: "registry.example.com/node:1"
@@ -167,7 +172,7 @@ spec:
       defaultMode: 288
       items:
       - key: "password"
-        path: "password"
+        path: "password-in-shop"
       secretName: "sessions-again-internal"
   - name: "profile"
     secret:
@@ -178,6 +183,8 @@ apiVersion: "v1"
 kind: "PersistentVolumeClaim"
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: "IgnoreExtraneous"
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     redisreplicaset.io/set-id: "2f6c0f3e-5f0e-4a54-9d7b-4c9a33a3d0a1"
   labels:
     app.kubernetes.io/name: "redisreplicaset"

@@ -27,6 +27,7 @@ public enum Reason {
             "A node's process ended by itself, or cannot be started; it is tried again."),
     VOLUMES_INHERITED(
             "VolumesInherited", Severity.NORMAL, "The set goes on with the volumes of an earlier one of its name."),
+    PODS_ADOPTED("PodsAdopted", Severity.NORMAL, "The set continues with pods that had no owner."),
     DISK_FAILING(
             "DiskFailing",
             Severity.WARNING,

@@ -17,6 +17,7 @@ import io.redisreplicaset.operator.desired.BackupNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,40 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
     /// For a set that is missing, or has no master.
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
+    /// Velero puts it on every object that it restores.
+    private static final String VELERO_RESTORE_LABEL = "velero.io/restore-name";
+
     /// @param job of the last attempt, or of the removal where the backup expires
     public BackupStep next(JobOutcome job) {
+        return ofEarlierRun().orElseGet(() -> advance(job));
+    }
+
+    /// A backup that has run never runs again, even without its status: it would hold today's data under an old name.
+    private Optional<BackupStep> ofEarlierRun() {
+        BackupPhase phase = status().phase();
+        boolean isNew = phase == null && status().attempts() == 0;
+        if (!isNew && phase != BackupPhase.PENDING && phase != BackupPhase.RUNNING) {
+            return Optional.empty();
+        }
+        return BackupResult.finalStatus(backup)
+                .<BackupStep>map(recorded -> new BackupStep.Write(recorded, Optional.empty()))
+                .or(() -> isRestoredWithoutResult() && status().attempts() == 0
+                        ? Optional.of(
+                                fail(
+                                        "This backup was restored without a readable annotation "
+                                                + BackupResult.ANNOTATION
+                                                + ", and does not run again. Restore its file by store and path, or create a new backup"))
+                        : Optional.empty());
+    }
+
+    private boolean isRestoredWithoutResult() {
+        Map<String, String> labels = backup.getMetadata().getLabels();
+        boolean isOfEarlierSet = labels.containsKey(Schedule.LABEL)
+                && set.filter(now -> !Schedule.isOf(now, backup)).isPresent();
+        return isOfEarlierSet || labels.containsKey(VELERO_RESTORE_LABEL) || BackupResult.isUnreadable(backup);
+    }
+
+    private BackupStep advance(JobOutcome job) {
         return switch (status().phase()) {
             // A phase that is not known has attempts, and is left to the release that wrote it.
             case null -> status().attempts() == 0 ? begin() : new BackupStep.Rest();

@@ -28,9 +28,11 @@ public sealed interface RestorePlan {
 
     record From(RestoreContainer.Source source) implements RestorePlan {}
 
-    /// Whether the set's data are to come, or came, from a backup.
+    /// Whether the set's data are to come, or came, from a backup. Only inherited volumes take precedence over it.
     static boolean isWanted(RedisReplicaSet set) {
-        return set.getSpec().bootstrap() != null && SetIdentity.on(set).isEmpty();
+        return set.getSpec().bootstrap() != null
+                && (!set.getSpec().persistence().enabled()
+                        || SetIdentity.on(set).isEmpty());
     }
 
     /// Whether that set may still need that backup.

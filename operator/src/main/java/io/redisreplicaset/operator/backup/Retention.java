@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.api.BackupPhase;
 import io.redisreplicaset.operator.api.BackupPolicy;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class Retention {
 
     private static final int SHRUNK_BY = 10;
 
-    static final Comparator<RedisReplicaSetBackup> NEWEST_FIRST = Comparator.comparing(RedisReplicaSetBackup::created)
+    static final Comparator<RedisReplicaSetBackup> NEWEST_FIRST = Comparator.comparing(Retention::requestedAt)
             .thenComparing(backup -> backup.getMetadata().getName())
             .reversed();
 
@@ -34,7 +35,7 @@ public final class Retention {
             return List.of();
         }
         List<RedisReplicaSetBackup> own = backups.stream()
-                .filter(backup -> Schedule.isOf(set, backup))
+                .filter(backup -> Schedule.isOf(set, backup) && !BackupResult.isRestored(backup))
                 .sorted(NEWEST_FIRST)
                 .toList();
         return Stream.concat(
@@ -58,6 +59,13 @@ public final class Retention {
             }
         }
         return going.stream();
+    }
+
+    /// A restored object is younger than its data.
+    private static Instant requestedAt(RedisReplicaSetBackup backup) {
+        return BackupResult.isRestored(backup)
+                ? Objects.requireNonNullElse(backup.getStatus().startedAt(), Instant.EPOCH)
+                : backup.created();
     }
 
     private static long bytes(RedisReplicaSetBackup backup) {

@@ -14,6 +14,7 @@
 /// |---|---|
 /// | [BackupMachine], [BackupStep] | what comes next for one backup; that decision |
 /// | [JobOutcome], [Receipt] | what became of a Job; what a good one reports |
+/// | [BackupResult] | the final status in an annotation, so that a restored backup does not run again |
 /// | [Schedule] | which backup of a set is due |
 /// | [Retention] | which ones go |
 /// | [BackupHealth] | the condition `BackedUp`, and the figures for alerts |

@@ -34,6 +34,9 @@ public final class MasterSlice {
 
     public static final String WRITER_LABEL = "endpointslice.kubernetes.io/managed-by";
 
+    /// With the value `true`. A restored slice would lead to the address of the original master.
+    public static final String NO_BACKUP_LABEL = "velero.io/exclude-from-backup";
+
     /// The highest epoch that was known when it was written.
     static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
 
@@ -84,6 +87,7 @@ public final class MasterSlice {
         Map<String, String> labels = new LinkedHashMap<>(Labels.ofSet(name));
         labels.put(SERVICE_LABEL, Names.masterService(name));
         labels.put(WRITER_LABEL, Labels.OPERATOR);
+        labels.put(NO_BACKUP_LABEL, "true");
         return Metadata.owned(set, sliceName, labels);
     }
 

@@ -24,7 +24,7 @@ final class Metadata {
                 .addToLabels(labels);
     }
 
-    private static OwnerReference owner(RedisReplicaSet set) {
+    static OwnerReference owner(RedisReplicaSet set) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(set.getApiVersion())
                 .withKind(set.getKind())

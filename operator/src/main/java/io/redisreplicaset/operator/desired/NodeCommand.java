@@ -64,7 +64,7 @@ public final class NodeCommand {
                         NodePorts.SENTINEL,
                         NodePorts.ADMIN,
                         DATA_DIRECTORY,
-                        SET_PASSWORD_DIRECTORY + "/" + NodeContainer.PASSWORD_PATH,
+                        InternalPasswordFile.PATH,
                         PROFILE_DIRECTORY + "/" + NodeSecret.PROFILE_KEY,
                         ScratchSpace.of(set.getSpec()).profileCopy(),
                         keepsData));

@@ -92,6 +92,7 @@ public final class NodeContainer {
         ResourcesSpec resources = spec.resources();
         List<EnvVar> variables = new ArrayList<>();
         variables.add(variable(PASSWORD_FILE_VARIABLE, PASSWORD_DIRECTORY + "/" + PASSWORD_PATH));
+        variables.add(InternalPasswordFile.variable());
         Quantity limit = resources == null ? null : resources.limits().get(MEMORY);
         List<String> options = new ArrayList<>(ScratchSpace.of(spec).javaOptions());
         if (limit != null) {

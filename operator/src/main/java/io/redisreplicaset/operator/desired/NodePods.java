@@ -78,7 +78,7 @@ public final class NodePods {
                 .addAllToVolumes(ScratchSpace.of(spec).volumes())
                 .addToVolumes(
                         secret(NodeContainer.PASSWORD_VOLUME, NodeSecret.reference(set)),
-                        secret(NodeContainer.SET_PASSWORD_VOLUME, NodeSecret.internalReference(set)),
+                        InternalPasswordFile.volume(set),
                         whole(NodeContainer.PROFILE_VOLUME, Names.profileSecret(name)));
         if (tls.hasTls()) {
             builder.addToVolumes(whole(NodeContainer.TLS_VOLUME, Names.nodesTlsSecret(name)));

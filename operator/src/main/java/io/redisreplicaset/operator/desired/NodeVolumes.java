@@ -75,7 +75,7 @@ public final class NodeVolumes {
             case DELETE -> Metadata.owned(set, claim, labels);
         };
         // Whose data it is, for a later set of this name.
-        return UserMetadata.addToPvc(metadata, set.getSpec())
+        return UserMetadata.addToPvc(metadata.addToAnnotations(PruneProtection.ANNOTATIONS), set.getSpec())
                 .addToAnnotations(SetIdentity.ANNOTATION, SetIdentity.of(set));
     }
 }

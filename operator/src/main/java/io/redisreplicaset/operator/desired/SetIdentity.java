@@ -1,15 +1,16 @@
 package io.redisreplicaset.operator.desired;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import java.util.Map;
 import java.util.Optional;
 
 /// The `setId` that the nodes of a set are started with, and that their disks remember.
 ///
-/// It is the set's UID, but for a set that goes on with the volumes of an earlier one of its name: nodes refuse disks
-/// of another set, so the identity that is on them comes with them. The operator writes it beside the set then, before
-/// it makes a pod, and never changes it.
+/// It is the set's UID, unless the set continues with the volumes or pods of an earlier one: data nodes refuse the
+/// disks and commands of another set, so the identity comes with the data. The operator then writes it on the set
+/// before it creates a pod, and again whenever the annotation is lost.
 public final class SetIdentity {
     /// On a set: the identity that it inherited. On a claim: that of the set whose data it holds.
     public static final String ANNOTATION = RedisReplicaSet.GROUP + "/set-id";
@@ -18,6 +19,16 @@ public final class SetIdentity {
 
     public static String of(RedisReplicaSet set) {
         return on(set).orElseGet(() -> set.getMetadata().getUid());
+    }
+
+    /// The identity that a data node's pod was started with.
+    public static Optional<String> runBy(Pod pod) {
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> NodeContainer.NAME.equals(container.getName()))
+                .flatMap(container -> container.getArgs().stream())
+                .dropWhile(argument -> !argument.equals("--replicaset-id"))
+                .skip(1)
+                .findFirst();
     }
 
     /// What stands on an object.

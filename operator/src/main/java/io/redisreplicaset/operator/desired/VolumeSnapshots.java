@@ -28,6 +28,7 @@ public final class VolumeSnapshots {
                 .withKind(KIND)
                 .withMetadata(Metadata.unowned(set, name, Labels.ofNode(setName, source.ordinal()))
                         .addToAnnotations(SetIdentity.ANNOTATION, SetIdentity.of(set))
+                        .addToAnnotations(PruneProtection.ANNOTATIONS)
                         .build())
                 .addToAdditionalProperties("spec", spec)
                 .build();

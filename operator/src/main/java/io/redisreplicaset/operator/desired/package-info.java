@@ -6,6 +6,8 @@
 /// | file | object |
 /// |---|---|
 /// | [NodePods] | Pod `<set>-<n>`; [NodeCommand] is its command line, [PodRevision] says when it must be replaced |
+/// | [InternalPasswordFile] | keeps a pod that was copied to another namespace from starting |
+/// | [Ownership], [PruneProtection] | which objects a set may adopt; annotations against pruning by Argo CD |
 /// | [NodeVolumes] | PersistentVolumeClaim `data-<set>-<n>`; [SetIdentity] says whose data is on it |
 /// | [VolumeSnapshots] | VolumeSnapshot of such a claim, on request |
 /// | [NodeServices] | Services `<set>` (master), `<set>-ro` (replicas), `<set>-nodes` (by name), `<set>-sentinel` |

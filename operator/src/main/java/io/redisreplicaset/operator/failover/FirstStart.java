@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.failover;
 
 import io.redisreplicaset.operator.failover.CandidateOrder.Candidate;
 import io.redisreplicaset.operator.topology.ClusterView;
+import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.Voter;
 import java.util.List;
@@ -23,6 +24,10 @@ record FirstStart(ClusterView view, Optional<Voter> preferred, List<Candidate> p
                 .filter(NodeStatus::hasHistory)
                 .map(NodeStatus::rootEpoch)
                 .collect(Collectors.toSet());
+        if (beginnings.isEmpty() && view.intent().disks() == Disks.INHERITED_VOLUMES) {
+            return Optional.of("the set continues with the volumes of an earlier set, but those that answer hold no"
+                    + " data; restore them, or delete the set and its PVCs");
+        }
         return beginnings.size() > 1
                 ? Optional.of("nodes hold data of " + beginnings.size() + " beginnings: " + beginnings)
                 : promisers.stream()

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
@@ -16,6 +18,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
 import io.redisreplicaset.operator.backup.BackupMachine;
+import io.redisreplicaset.operator.backup.BackupResult;
 import io.redisreplicaset.operator.backup.BackupStep;
 import io.redisreplicaset.operator.backup.JobOutcome;
 import io.redisreplicaset.operator.desired.BackupJobs;
@@ -30,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -73,11 +77,16 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
     public UpdateControl<RedisReplicaSetBackup> reconcile(
             RedisReplicaSetBackup cached, Context<RedisReplicaSetBackup> context) {
         BackupPhase phase = cached.getStatus().phase();
-        if (phase == BackupPhase.COMPLETED || phase == BackupPhase.FAILED) {
+        boolean hasEnded = phase == BackupPhase.COMPLETED || phase == BackupPhase.FAILED;
+        if (hasEnded && BackupResult.missing(cached, cached.getStatus()).isEmpty()) {
             return UpdateControl.noUpdate();
         }
         if (!leads.getAsBoolean()) {
-            return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(SOON);
+            return UpdateControl.<RedisReplicaSetBackup>noUpdate().rescheduleAfter(hasEnded ? LATER : SOON);
+        }
+        if (hasEnded) {
+            recordResult(cached, cached.getStatus());
+            return UpdateControl.noUpdate();
         }
         RedisReplicaSetBackup backup = client.resource(cached).get();
         if (backup == null || backup.isMarkedForDeletion() || !step(backup)) {
@@ -99,7 +108,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         switch (step) {
             case BackupStep.Rest(), BackupStep.Wait() -> {}
             case BackupStep.Write(BackupStatus status, Optional<Reason> reason) -> {
-                if (replaceStatus(client, backup, status)) {
+                if (replaceStatus(client, tryToRecordResult(backup, status), status)) {
                     metrics.wrote("backup");
                     reason.ifPresent(why -> events.tell(SetReference.of(backup), why, status.message()));
                 }
@@ -119,6 +128,41 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
             }
         }
         return !(step instanceof BackupStep.Rest);
+    }
+
+    /// Precedes the final status, so that a backup is never saved as completed without its annotation. A refusal does
+    /// not hold the status back: the next reconcile retries and reports it.
+    private RedisReplicaSetBackup tryToRecordResult(RedisReplicaSetBackup backup, BackupStatus status) {
+        try {
+            return recordResult(backup, status);
+        } catch (KubernetesClientException refused) {
+            return backup;
+        }
+    }
+
+    /// Only in the version that was read. After a conflict the informer brings the newer one.
+    private RedisReplicaSetBackup recordResult(RedisReplicaSetBackup backup, BackupStatus status) {
+        Optional<String> result = BackupResult.missing(backup, status);
+        if (result.isEmpty()) {
+            return backup;
+        }
+        Map<String, Object> metadata = Map.of(
+                "resourceVersion", backup.getMetadata().getResourceVersion(),
+                "annotations", Map.of(BackupResult.ANNOTATION, result.get()));
+        try {
+            RedisReplicaSetBackup patched = client.resource(backup)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+            metrics.wrote("backup");
+            return patched;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT
+                    && refused.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw refused;
+            }
+            return backup;
+        }
     }
 
     private JobOutcome outcome(RedisReplicaSetBackup backup) {

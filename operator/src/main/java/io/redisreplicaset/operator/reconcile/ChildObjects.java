@@ -20,6 +20,7 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeAccount;
 import io.redisreplicaset.operator.desired.NodeServices;
 import io.redisreplicaset.operator.desired.OutsideAddress;
+import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ import java.util.Set;
 ///
 /// Applied server-side under the operator's own field manager, so that what others add stays; and only where
 /// [ObjectDrift] says so, so that a set at rest causes no write. An object of that name that is somebody else's is
-/// never taken over.
+/// never taken over; an orphan with the set's labels is adopted.
 final class ChildObjects {
     static final String FIELD_MANAGER = "redisreplicaset-operator";
 
@@ -61,20 +62,18 @@ final class ChildObjects {
     /// @return a sentence for each object that the API server refused
     /// @throws IllegalStateException an object of such a name is not this set's
     List<String> apply(RedisReplicaSet set) {
-        String uid = set.getMetadata().getUid();
-        apply(NodeAccount.account(set), sources.accounts, uid);
+        apply(NodeAccount.account(set), sources.accounts, set);
         List<String> refusals = new ArrayList<>(applyServices(set));
-        keep(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, uid)
+        keep(set.getSpec().podDisruptionBudget().enabled(), DisruptionBudget.budget(set), sources.budgets, set)
                 .ifPresent(refusals::add);
         NetworkPolicy policy = IngressPolicy.policy(set, Optional.ofNullable(client.getNamespace()));
-        keepOptional(set.getSpec().networkPolicy().enabled(), policy, sources.policies, uid)
+        keepOptional(set.getSpec().networkPolicy().enabled(), policy, sources.policies, set)
                 .ifPresent(refusals::add);
         refusals.addAll(new MetadataReconciler(client, sources, metrics).reconcile(set));
         return refusals;
     }
 
     private List<String> applyServices(RedisReplicaSet set) {
-        String uid = set.getMetadata().getUid();
         List<Pod> pods = List.copyOf(sources.pods.getSecondaryResources(set));
         boolean podsAreLabelled =
                 pods.stream().allMatch(pod -> pod.getMetadata().getLabels().containsKey(Labels.REACHABLE));
@@ -85,15 +84,17 @@ final class ChildObjects {
         for (Service service :
                 NodeServices.required(set, podsAreLabelled, NodeServices.masterServesReads(set, readers, pods))) {
             desired.add(service.getMetadata().getName());
-            keep(true, service, sources.services, uid).ifPresent(refusals::add);
+            keep(true, service, sources.services, set).ifPresent(refusals::add);
         }
         for (Service service : NodeServices.optional(set)) {
             desired.add(service.getMetadata().getName());
-            keepOptional(true, service, sources.services, uid).ifPresent(refusals::add);
+            keepOptional(true, service, sources.services, set).ifPresent(refusals::add);
         }
         for (Service service : sources.services.getSecondaryResources(set)) {
-            if (!desired.contains(service.getMetadata().getName()) && wasApplied(service)) {
-                keep(false, service, sources.services, uid).ifPresent(refusals::add);
+            if (!desired.contains(service.getMetadata().getName())
+                    && wasApplied(service)
+                    && service.hasOwnerReferenceFor(set)) {
+                keep(false, service, sources.services, set).ifPresent(refusals::add);
             }
         }
         return refusals;
@@ -107,9 +108,9 @@ final class ChildObjects {
     /// Like [#keep], for an object that the set can run without. Its name may be taken, by a hand-made NetworkPolicy or
     /// by the Service of the Redis that the set replaces.
     private <T extends HasMetadata> Optional<String> keepOptional(
-            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {
+            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {
-            return keep(isWanted, object, cache, setUid);
+            return keep(isWanted, object, cache, set);
         } catch (IllegalStateException foreign) {
             return Optional.of(PlainReason.of(foreign));
         }
@@ -126,12 +127,12 @@ final class ChildObjects {
 
     /// Applies or removes an object. A refusal, by a quota on load balancers for one, must not stop failovers.
     private <T extends HasMetadata> Optional<String> keep(
-            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {
+            boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {
             if (isWanted) {
-                apply(object, cache, setUid);
+                apply(object, cache, set);
             } else if (cache.get(ResourceID.fromResource(object))
-                    .filter(present -> present.hasOwnerReferenceFor(setUid))
+                    .filter(present -> present.hasOwnerReferenceFor(set) || Ownership.isOrphan(set, present))
                     .isPresent()) {
                 client.resource(object).delete();
                 metrics.wrote(object.getKind().toLowerCase(Locale.ROOT));
@@ -158,7 +159,8 @@ final class ChildObjects {
         return LASTING_REFUSALS.contains(refused.getCode());
     }
 
-    private <T extends HasMetadata> void apply(T wanted, InformerEventSource<T, RedisReplicaSet> cache, String setUid) {
+    private <T extends HasMetadata> void apply(
+            T wanted, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         String json = client.getKubernetesSerialization().asJson(wanted);
         String hash = ObjectDrift.hash(json);
         ResourceID id = ResourceID.fromResource(wanted);
@@ -166,7 +168,7 @@ final class ChildObjects {
         Optional<T> present = cached.isPresent()
                 ? cached
                 : Optional.ofNullable(client.resource(wanted).get());
-        present.ifPresent(object -> refuseForeign(object, setUid));
+        present.ifPresent(object -> requireOwnOrOrphan(client, set, object));
         if (present.isPresent() && isAsApplied(json, hash, present.get())) {
             return;
         }
@@ -194,6 +196,15 @@ final class ChildObjects {
                 && hash.equals(annotations.get(APPLIED))
                 && ObjectDrift.holds(
                         tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
+    }
+
+    /// Checks that the set may write an object. Writing the desired state adopts an orphan.
+    static void requireOwnOrOrphan(KubernetesClient client, RedisReplicaSet set, HasMetadata object) {
+        if (Ownership.isOrphan(set, object)) {
+            SetStore.requireLive(client, set);
+        } else {
+            refuseForeign(object, set.getMetadata().getUid());
+        }
     }
 
     /// One that another set of the same name left behind goes by itself; then it is made anew.

@@ -4,51 +4,150 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.desired.SetIdentity;
-import java.util.Collection;
+import io.redisreplicaset.operator.resource.IntentReader;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
-/// Whether a new set finds the volumes of an earlier one of its name, which were retained. Pure.
+/// What a set without a failover record takes over from an earlier set of its name. Pure.
+///
+/// A set with volumes that shows any trace of an earlier one never starts empty by itself. This class checks that the
+/// PVCs exist; the first election checks that they hold data.
 sealed interface Inheritance {
-    /// There are none, or it has begun with a history of its own.
+    /// The set's identity is settled.
     record Nothing() implements Inheritance {}
 
-    /// The set goes on with their data, under their identity.
+    /// The set continues with these PVCs, under their identity.
     record Volumes(String setId) implements Inheritance {}
 
-    /// There are none, and the set is to begin with the data of this VolumeSnapshot.
+    /// The set has no volumes, and continues with running pods under their identity.
+    record Pods(String setId) implements Inheritance {}
+
+    /// There are no PVCs, and the set starts from this VolumeSnapshot.
     record Snapshot(String name) implements Inheritance {}
 
-    /// They are of more than one set: a person has to say which are meant.
+    /// The set's annotation names an identity of which no data is left, and the user has chosen another start.
+    record StaleIdentity() implements Inheritance {}
+
+    /// The garbage collector has yet to delete these PVCs.
+    record Garbage(List<String> pvcs) implements Inheritance {}
+
+    /// The data is of more than one set.
     record Mixed(Set<String> setIds) implements Inheritance {
         public Mixed {
             setIds = Set.copyOf(setIds);
         }
     }
 
-    /// @param claims of the set's namespace and name, whoever made them
-    static Inheritance of(RedisReplicaSet set, Collection<PersistentVolumeClaim> claims) {
-        boolean hasBegun = set.getStatus().epoch() > 0 || SetIdentity.on(set).isPresent();
-        if (hasBegun || !set.getSpec().persistence().enabled()) {
+    /// The data of the earlier set is missing or incomplete.
+    record Blocked(String why) implements Inheritance {}
+
+    /// @param hasOrphanedSecrets the Secrets of an earlier set were restored or left behind
+    static Inheritance of(StoredData data, boolean hasOrphanedSecrets) {
+        RedisReplicaSet set = data.set();
+        if (set.getStatus().epoch() > 0 || set.restoresVolumeSnapshot()) {
             return new Nothing();
         }
-        String uid = set.getMetadata().getUid();
-        String name = set.getMetadata().getName();
-        Set<String> others = claims.stream()
-                .filter(claim ->
-                        PvcName.parse(name, claim.getMetadata().getName()).isPresent() && !MemberPvcs.isReplaced(claim))
-                .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
-                .flatMap(claim -> SetIdentity.on(claim).stream())
-                .filter(id -> !id.equals(uid))
-                .collect(Collectors.toSet());
-        String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
-        boolean hasClaims =
-                claims.stream().anyMatch(claim -> SetIdentity.on(claim).equals(Optional.of(uid)));
-        return switch (others.size()) {
-            case 0 -> snapshot == null || hasClaims ? new Nothing() : new Snapshot(snapshot);
-            case 1 -> new Volumes(others.iterator().next());
-            default -> new Mixed(others);
-        };
+        if (!set.getSpec().persistence().enabled()) {
+            return ofPods(data);
+        }
+        if (!data.garbage().isEmpty()) {
+            return new Garbage(names(data.garbage()));
+        }
+        return SetIdentity.on(set)
+                .map(recorded -> ofRecordedIdentity(data, recorded))
+                .orElseGet(() -> ofVolumes(data, hasOrphanedSecrets));
+    }
+
+    private static Inheritance ofPods(StoredData data) {
+        Set<String> ids = data.podIds();
+        if (ids.size() > 1) {
+            return new Mixed(ids);
+        }
+        return ids.stream()
+                .filter(id -> !id.equals(SetIdentity.of(data.set())))
+                .<Inheritance>map(Pods::new)
+                .findFirst()
+                .orElseGet(Nothing::new);
+    }
+
+    private static Inheritance ofRecordedIdentity(StoredData data, String recorded) {
+        if (data.memberPvcs().stream()
+                .anyMatch(pvc -> SetIdentity.on(pvc).orElse(recorded).equals(recorded))) {
+            return new Nothing();
+        }
+        if (data.usablePvcs().isEmpty()) {
+            return hasOtherStart(data.set()) ? new StaleIdentity() : withoutPvcs();
+        }
+        return data.memberPvcs().isEmpty()
+                ? beyondReplicas(data)
+                : new Blocked("The annotation " + SetIdentity.ANNOTATION + " names the set " + recorded
+                        + ", but the PVCs " + list(data.memberPvcs())
+                        + " belong to another one. Remove the annotation to continue with their data.");
+    }
+
+    private static Inheritance ofVolumes(StoredData data, boolean hasOrphanedSecrets) {
+        RedisReplicaSet set = data.set();
+        if (data.usablePvcs().isEmpty()) {
+            String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
+            if (snapshot != null) {
+                return new Snapshot(snapshot);
+            }
+            return hasOrphanedSecrets && !hasOtherStart(set) ? withoutPvcs() : new Nothing();
+        }
+        Set<String> ids = new TreeSet<>(StoredData.idsOn(data.usablePvcs()));
+        if (ids.isEmpty()) {
+            // The PVCs have lost their annotation, and the pods that mount them still know.
+            ids.addAll(data.podIds());
+        }
+        if (ids.size() > 1) {
+            return new Mixed(ids);
+        }
+        Optional<String> earlier = ids.stream()
+                .filter(id -> !id.equals(set.getMetadata().getUid()))
+                .findFirst();
+        if (earlier.isEmpty()) {
+            return new Nothing();
+        }
+        if (data.memberPvcs().isEmpty()) {
+            return beyondReplicas(data);
+        }
+        if (set.getSpec().bootstrap() != null && data.pvcOf(0).isEmpty()) {
+            return new Blocked("spec.bootstrap names a backup, but an earlier set of this name left the PVCs "
+                    + list(data.usablePvcs()) + ", and not "
+                    + PvcName.first(set.getMetadata().getName(), 0)
+                    + ". Delete them to restore the backup, or remove spec.bootstrap to continue with their data.");
+        }
+        return new Volumes(earlier.get());
+    }
+
+    private static boolean hasOtherStart(RedisReplicaSet set) {
+        return set.getSpec().bootstrap() != null
+                || set.getSpec().persistence().fromVolumeSnapshot() != null
+                || Commands.annotation(set, IntentReader.ALLOW_DATA_LOSS)
+                        .map(String::strip)
+                        .equals(Optional.of("0"));
+    }
+
+    private static Blocked withoutPvcs() {
+        return new Blocked("This set continues an earlier one, but none of its PVCs exists. Restore them, or create"
+                + " the set again with spec.bootstrap. To start empty, annotate it with "
+                + IntentReader.ALLOW_DATA_LOSS + "=0.");
+    }
+
+    private static Blocked beyondReplicas(StoredData data) {
+        return new Blocked("An earlier set of this name left the PVCs " + list(data.usablePvcs())
+                + ", which no data node would mount with replicas: "
+                + data.set().getSpec().replicas()
+                + ". Delete them to start without their data, or raise spec.replicas to continue with it.");
+    }
+
+    private static String list(List<PersistentVolumeClaim> pvcs) {
+        return String.join(", ", names(pvcs));
+    }
+
+    private static List<String> names(List<PersistentVolumeClaim> pvcs) {
+        return pvcs.stream().map(pvc -> pvc.getMetadata().getName()).sorted().toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,11 +10,13 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.MasterSlice;
 import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The EndpointSlices through which the masters' Services lead. Replaced only in the version that was read, and never
 /// by somebody who knows of a lower epoch: so two operators end at the same address.
@@ -69,8 +72,7 @@ final class MasterSlices {
     private void replace(RedisReplicaSet set, EndpointSlice wanted, Predicate<EndpointSlice> stays) {
         Optional<EndpointSlice> present = cache.get(ResourceID.fromResource(wanted));
         for (int tries = 0; tries < TRIES; tries++) {
-            present.ifPresent(
-                    slice -> ChildObjects.refuseForeign(slice, set.getMetadata().getUid()));
+            present.ifPresent(slice -> ChildObjects.requireOwnOrOrphan(client, set, slice));
             if (present.filter(stays).isPresent() || write(wanted.edit().build(), present)) {
                 return;
             }
@@ -79,6 +81,42 @@ final class MasterSlices {
         }
         throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName() + " was changed " + TRIES
                 + " times while it was written");
+    }
+
+    /// Empties the slices that were restored or copied with the address of another set's master.
+    ///
+    /// @param pods all with the set's labels, whatever their owner
+    void clearCopiedAddresses(RedisReplicaSet set, List<Pod> pods) {
+        // After a conflict the informer brings the newer slice, and with it another pass.
+        cached(set).stream()
+                .filter(slice ->
+                        slice.getEndpoints() != null && !slice.getEndpoints().isEmpty())
+                .filter(slice -> !slice.hasOwnerReferenceFor(set) || leavesNamespace(slice))
+                .filter(slice -> MasterSlice.leadsTo(slice, pods).isEmpty())
+                .forEach(copied -> write(copied.edit().withEndpoints(List.of()).build(), Optional.of(copied)));
+    }
+
+    private static boolean leavesNamespace(EndpointSlice slice) {
+        return slice.getEndpoints().stream()
+                .flatMap(endpoint -> Stream.ofNullable(endpoint.getTargetRef()))
+                .anyMatch(target -> !slice.getMetadata().getNamespace().equals(target.getNamespace()));
+    }
+
+    /// Adopts orphaned slices, and excludes those of an earlier release from backups. Their endpoints stay.
+    void adopt(RedisReplicaSet set) {
+        for (EndpointSlice slice : cached(set)) {
+            boolean isOrphan = Ownership.isOrphan(set, slice);
+            boolean lacksLabel = !slice.getMetadata().getLabels().containsKey(MasterSlice.NO_BACKUP_LABEL);
+            if (isOrphan || (lacksLabel && slice.hasOwnerReferenceFor(set))) {
+                ObjectMetaBuilder metadata =
+                        slice.getMetadata().edit().addToLabels(MasterSlice.NO_BACKUP_LABEL, "true");
+                if (isOrphan) {
+                    SetStore.requireLive(client, set);
+                    metadata.withOwnerReferences(Ownership.afterAdoption(set, slice));
+                }
+                write(slice.edit().withMetadata(metadata.build()).build(), Optional.of(slice));
+            }
+        }
     }
 
     /// Empties a slice whose pod is gone and gets no successor: the address will be given to a stranger's pod.

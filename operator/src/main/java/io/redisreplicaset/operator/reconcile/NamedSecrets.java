@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.Ownership;
 import io.redisreplicaset.operator.desired.UserMetadata;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,27 @@ record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
                     + ChildObjects.words(refused));
             return secret;
         }
+    }
+
+    /// Reads a Secret that the operator generates, and adopts it if it is an orphan.
+    @Nullable
+    Secret readGenerated(RedisReplicaSet set, String name) {
+        Secret found = read(set, name);
+        return found != null && Ownership.isOrphan(set, found) ? adopt(set, found, found.getData()) : found;
+    }
+
+    /// Fails where the orphan is no longer as it was read.
+    Secret adopt(RedisReplicaSet set, Secret orphan, Map<String, String> data) {
+        SetStore.requireLive(client, set);
+        Secret adopted = client.resource(new SecretBuilder(orphan)
+                        .editMetadata()
+                        .withOwnerReferences(Ownership.afterAdoption(set, orphan))
+                        .endMetadata()
+                        .withData(data)
+                        .build())
+                .update();
+        metrics.wrote("secret");
+        return adopted;
     }
 
     /// Fails where the Secret is no longer as it was read, or is not the set's.

@@ -14,7 +14,6 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
-import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -123,60 +121,6 @@ final class NodeClaims {
                 metrics.wrote("persistentvolumeclaim");
             });
         }
-    }
-
-    /// Lets a new set go on with the volumes that an earlier one of its name left, or with a VolumeSnapshot.
-    ///
-    /// @return whether the set was changed for it: then it has to be read again before a pod is made
-    /// @throws IllegalStateException they are of more than one set, or the snapshot cannot be used
-    boolean inherit(RedisReplicaSet set) {
-        return switch (Inheritance.of(set, sources.claims.getSecondaryResources(set))) {
-            case Inheritance.Nothing _ -> false;
-            case Inheritance.Mixed(Set<String> setIds) ->
-                throw new IllegalStateException("volumes of " + setIds.size()
-                        + " earlier sets of this name are there: delete the claims of all but one of " + setIds
-                        + " (annotation " + SetIdentity.ANNOTATION + ")");
-            case Inheritance.Volumes(String setId) -> {
-                annotate(set, Map.of(SetIdentity.ANNOTATION, setId));
-                events.tell(
-                        SetReference.of(set),
-                        Reason.VOLUMES_INHERITED,
-                        "The volumes of an earlier set of this name are there: going on with their data");
-                yield true;
-            }
-            case Inheritance.Snapshot(String name) -> {
-                requireNoDyingClaim(set);
-                String setId = new SnapshotStore(client, set.getMetadata().getNamespace()).identityOn(name);
-                annotate(
-                        set,
-                        Map.of(
-                                SetIdentity.ANNOTATION,
-                                setId,
-                                RedisReplicaSet.RESTORING,
-                                set.getMetadata().getUid()));
-                yield true;
-            }
-        };
-    }
-
-    /// It would be taken for the claim that is filled from the snapshot.
-    private void requireNoDyingClaim(RedisReplicaSet set) {
-        sources.claims.getSecondaryResources(set).stream()
-                .filter(PersistentVolumeClaim::isMarkedForDeletion)
-                .findFirst()
-                .ifPresent(claim -> {
-                    throw new IllegalStateException("the restore waits until the claim "
-                            + claim.getMetadata().getName() + " is gone");
-                });
-    }
-
-    private void annotate(RedisReplicaSet set, Map<String, String> annotations) {
-        Map<String, Object> patch = Map.of("metadata", Map.of("annotations", annotations));
-        client.resource(set)
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        client.getKubernetesSerialization().asJson(patch));
-        metrics.wrote("annotation");
     }
 
     /// Brings the claims that exist in line with the spec.

@@ -91,6 +91,9 @@ final class SetEventSources {
         Long generation = after.getMetadata().getGeneration();
         return generation == null
                 || !generation.equals(before.getMetadata().getGeneration())
+                || !after.getMetadata()
+                        .getOwnerReferences()
+                        .equals(before.getMetadata().getOwnerReferences())
                 || !Objects.equals(
                         after.getMetadata().getLabels(), before.getMetadata().getLabels())
                 || !Objects.equals(

@@ -2,6 +2,7 @@ package io.redisreplicaset.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,10 +37,16 @@ final class SetPods {
     List<Pod> of(RedisReplicaSet set) {
         String name = set.getMetadata().getName();
         String uid = set.getMetadata().getUid();
-        List<Pod> cached = List.copyOf(cache.getSecondaryResources(set));
-        return overlay.over(cached, set.getMetadata().getNamespace(), name).stream()
+        return labelled(set).stream()
                 .filter(pod -> PodNodes.isNodeOf(name, uid, pod))
                 .toList();
+    }
+
+    /// All pods with the set's labels, whatever their owner.
+    List<Pod> labelled(RedisReplicaSet set) {
+        List<Pod> cached = List.copyOf(cache.getSecondaryResources(set));
+        return overlay.over(
+                cached, set.getMetadata().getNamespace(), set.getMetadata().getName());
     }
 
     Optional<Pod> of(RedisReplicaSet set, String node) {
@@ -75,11 +82,17 @@ final class SetPods {
     /// Changes labels and annotations of this very pod; null takes one away. If it is gone, or another one has its
     /// name, nothing happens.
     void relabel(Pod pod, Map<String, @Nullable String> labels, Map<String, @Nullable String> annotations) {
-        Map<String, Object> metadata = new LinkedHashMap<>();
+        patchMetadata(pod, Map.of("labels", labels, "annotations", annotations));
+    }
+
+    void setOwners(Pod pod, List<OwnerReference> owners) {
+        patchMetadata(pod, Map.of("ownerReferences", owners));
+    }
+
+    private void patchMetadata(Pod pod, Map<String, ?> fields) {
+        Map<String, Object> metadata = new LinkedHashMap<>(fields);
         // The API server takes it for a condition.
         metadata.put("uid", pod.getMetadata().getUid());
-        metadata.put("labels", labels);
-        metadata.put("annotations", annotations);
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
             Pod patched = client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);

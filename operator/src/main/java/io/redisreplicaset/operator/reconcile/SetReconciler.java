@@ -65,7 +65,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private volatile @Nullable Parts parts;
 
     /// What exists once the framework has said what to watch with.
-    private record Parts(Cluster cluster, SetEventSources sources, ChildObjects children, PodCare care) {}
+    private record Parts(
+            Cluster cluster, SetEventSources sources, ChildObjects children, PodCare care, SetRecovery recovery) {}
 
     /// @param dataNodeImage of sets that name none
     /// @param operatorImage restores backups
@@ -120,7 +121,11 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 dataNodeImage,
                 coordinator);
         parts = new Parts(
-                cluster, sources, new ChildObjects(client, sources, metrics), new PodCare(pods, events, wallClock));
+                cluster,
+                sources,
+                new ChildObjects(client, sources, metrics),
+                new PodCare(pods, events, wallClock),
+                new SetRecovery(cluster, sources));
         List<EventSource<?, RedisReplicaSet>> all = new ArrayList<>(sources.all());
         all.add(backups.cache());
         return all;
@@ -133,18 +138,20 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     }
 
     @Override
-    public UpdateControl<RedisReplicaSet> reconcile(RedisReplicaSet set, Context<RedisReplicaSet> context)
+    public UpdateControl<RedisReplicaSet> reconcile(RedisReplicaSet cached, Context<RedisReplicaSet> context)
             throws InterruptedException {
-        if (context.isPrimaryResourceDeleted() || set.isMarkedForDeletion()) {
+        if (context.isPrimaryResourceDeleted() || cached.isMarkedForDeletion()) {
             // Everything has an owner, and is collected. Nobody makes a pod anew meanwhile.
-            sets.forget(ResourceID.fromResource(set));
+            sets.forget(ResourceID.fromResource(cached));
             return UpdateControl.noUpdate();
         }
         Instant begin = steadyClock.instant();
         String outcome = "failed";
         try {
             Parts here = Objects.requireNonNull(parts, "the event sources are prepared first");
-            WatchedSet watched = sets.of(set, fresh -> watch(fresh, here));
+            WatchedSet watched = sets.of(cached, fresh -> watch(fresh, here));
+            RedisReplicaSet set =
+                    here.recovery().withIdentity(cached, watched.runtime().wanted());
             watched.recallAccepted(set);
             if (hasBegun(set)) {
                 watched.guard().arm();
@@ -175,6 +182,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// @return how long it may wait for the next pass at the most
     private Duration pass(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         watched.lead();
+        here.cluster().slices().clearCopiedAddresses(set, here.cluster().pods().labelled(set));
         List<Problem> problems = SpecRules.problems(set, watched.lastAccepted());
         if (!problems.isEmpty()) {
             return refuse(
@@ -245,12 +253,18 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     }
 
     private Duration settle(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
+        switch (here.recovery().advance(set)) {
+            case RecoveryStep.Proceed _ -> {}
+            case RecoveryStep.Reread _ -> {
+                return SHORTEST_WAIT;
+            }
+            case RecoveryStep.Hold hold -> {
+                return hold(watched, set, hold);
+            }
+        }
         if (hasBegun(set)) {
             // The guard needs the coordinator if one of the requests below hangs.
             watched.coordinator();
-        }
-        if (here.cluster().claims().inherit(set)) {
-            return SHORTEST_WAIT;
         }
         if (watched.runtime().awaitsBackup()) {
             return BACKUP_WAIT;
@@ -276,6 +290,17 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return hasOtherImage ? SHORTEST_WAIT : bounded(wait);
     }
 
+    private Duration hold(WatchedSet watched, RedisReplicaSet set, RecoveryStep.Hold hold) {
+        watched.rest();
+        if (hold instanceof RecoveryStep.Blocked
+                && !hold.why().equals(watched.runtime().stored().getStatus().phaseReason())) {
+            events.tell(watched.reference(), Reason.DATA_LOSS_RISK, hold.why());
+        }
+        long generation = set.getMetadata().getGeneration();
+        watched.runtime().reportAside(status -> hold.describe(status, generation, wallClock.instant()), hold.phase());
+        return hold instanceof RecoveryStep.Blocked ? LONGEST_WAIT : BACKUP_WAIT;
+    }
+
     /// What comes before the coordinator's step. Once the set has begun, no write that is refused here ends the pass.
     private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         Obstacles obstacles = watched.runtime().obstacles();
@@ -290,6 +315,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         obstacles.source("reading Secrets").record(watched.secrets().refresh(set));
         watched.secrets().announce(here.children().outsideAddress(set));
         watched.runtime().tls().refresh(set);
+        RedisReplicaSet stored = watched.runtime().stored();
+        chores.recovery().runAll(set, List.of(() -> here.recovery().repair(set, stored)));
         chores.claims().run(set, () -> here.cluster().claims().tend(set));
         String image = watched.runtime().image();
         TlsSetup tls = watched.runtime().tls().setup(set);

@@ -188,7 +188,8 @@ final class SetSecrets implements ProfileStore {
 
     /// @param fresh what to make the Secret with where there is none; empty to make none
     private Optional<String> password(AuthSpec.SecretRef reference, Optional<String> fresh, List<String> lacking) {
-        Optional<String> password = Optional.ofNullable(read(reference.name(), lacking))
+        Optional<String> password = Optional.ofNullable(
+                        fresh.isPresent() ? read(reference.name(), lacking) : secrets.read(set, reference.name()))
                 .or(() -> fresh.map(text -> write(NodeSecret.holding(set, reference, text), null)))
                 .flatMap(secret -> NodeSecret.password(secret, reference.key()));
         if (password.isEmpty()) {
@@ -262,7 +263,8 @@ final class SetSecrets implements ProfileStore {
         }
     }
 
+    /// Reads a Secret that the operator generates.
     private @Nullable Secret read(String name, List<String> problems) {
-        return secrets.inheritMetadata(set, secrets.read(set, name), problems::add);
+        return secrets.inheritMetadata(set, secrets.readGenerated(set, name), problems::add);
     }
 }

@@ -44,6 +44,19 @@ final class SetStore {
         return isGone;
     }
 
+    /// Precedes every adoption. A cached set may be one that `--cascade=orphan` has just deleted, and the garbage
+    /// collector would delete whatever it adopts.
+    ///
+    /// @throws IllegalStateException the set is gone, or being deleted
+    static void requireLive(KubernetesClient client, RedisReplicaSet cached) {
+        RedisReplicaSet live = client.resource(cached).get();
+        if (live == null
+                || live.isMarkedForDeletion()
+                || !live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
+            throw new IllegalStateException("the set is gone");
+        }
+    }
+
     /// Replaces the status, if nothing of the set was changed since.
     ///
     /// @return the set as stored, or empty if somebody was faster

@@ -66,8 +66,9 @@ final class TlsSecrets {
     void prefetch(RedisReplicaSet set) {
         Identity before = identity.get();
         String name = Names.nodesTlsSecret(set.getMetadata().getName());
-        Secret found = own(set, name);
+        Secret found = secrets.read(set, name);
         if (found != null) {
+            ChildObjects.refuseForeign(found, set.getMetadata().getUid());
             try {
                 identity.compareAndSet(before, identityOf(Credentials.read(name, TlsSecret.files(found)), before));
             } catch (UnfitException broken) {
@@ -185,7 +186,7 @@ final class TlsSecrets {
     }
 
     private @Nullable Secret own(RedisReplicaSet set, String name) {
-        Secret secret = secrets.read(set, name);
+        Secret secret = secrets.readGenerated(set, name);
         if (secret != null) {
             ChildObjects.refuseForeign(secret, set.getMetadata().getUid());
         }

@@ -6,7 +6,7 @@
 ///        ▼
 ///   SetReconciler: one pass                                                        * is a Chore
 ///     1  judge the spec: accept it; or refuse it, and go on with the last accepted one; or pause
-///     2  a new set waits for what it begins with     NodeClaims.inherit, RestoreCare
+///     2  a new set waits for what it begins with     SetRecovery, RestoreCare
 ///     3  take wrong annotations away *               Commands.refuse
 ///     4  Services, account, budget, policy *         ChildObjects
 ///     5  read passwords and certificates             SetSecrets, TlsCare
@@ -52,7 +52,10 @@
 /// | `SourceCare` | the Secrets and annotations of `spec.source` |
 /// | `NamedSecrets` | reads and writes one Secret |
 /// | `MasterSlices` | where the masters' Services lead |
-/// | `NodeClaims`, `Inheritance` | the volumes; whether there are some of an earlier set |
+/// | `NodeClaims` | the volumes |
+/// | `SetRecovery`, `RecoveryStep` | restores a set's identity and adopts its pods; whether the reconcile continues |
+/// | `Inheritance`, `StoredData` | what a new set takes over; the PVCs and pods under its name, and their identity |
+/// | `OrphanedSecrets` | the Secrets of an earlier set, and a new internal password for a restored one |
 /// | `VolumeCare` | lets volumes grow, and tells when one is nearly full |
 /// | `SnapshotCommand`, `SnapshotStore` | the annotation that asks for a VolumeSnapshot; those of a namespace |
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |

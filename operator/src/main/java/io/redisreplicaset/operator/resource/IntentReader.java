@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.resource;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.SetIntent;
 import java.time.Duration;
@@ -48,7 +49,10 @@ public final class IntentReader {
         if (!set.getSpec().persistence().enabled()) {
             return Disks.IN_THE_POD;
         }
-        return set.restoresVolumeSnapshot() ? Disks.RESTORED_VOLUMES : Disks.VOLUMES;
+        if (set.restoresVolumeSnapshot()) {
+            return Disks.RESTORED_VOLUMES;
+        }
+        return SetIdentity.on(set).isPresent() ? Disks.INHERITED_VOLUMES : Disks.VOLUMES;
     }
 
     /// What is wrong with the annotations; such a command is as good as not given.

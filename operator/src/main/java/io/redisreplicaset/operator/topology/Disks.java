@@ -5,6 +5,9 @@ public enum Disks {
     /// They outlive the nodes, and the data is meant to last.
     VOLUMES,
 
+    /// The same, taken over from an earlier set: they are expected to hold its data.
+    INHERITED_VOLUMES,
+
     /// The same, of a set that has yet to begin: one of them is a copy of a volume of another set.
     RESTORED_VOLUMES,
 

@@ -44,7 +44,7 @@ final class FakeKubelet implements AutoCloseable {
     private final String namespace;
     private final Path folder;
     private final Duration period;
-    private final PodAddresses addresses = new PodAddresses();
+    private final PodAddresses addresses;
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
     private final Set<String> lost = ConcurrentHashMap.newKeySet();
     private final FakeTransfers transfers;
@@ -60,6 +60,22 @@ final class FakeKubelet implements AutoCloseable {
 
     /// @param period between two looks at the pods, and between two probes
     FakeKubelet(KubernetesClient client, String namespace, Path program, Path folder, Duration period) {
+        this(client, namespace, program, folder, period, new PodAddresses());
+    }
+
+    /// A kubelet for another namespace, whose pods get other addresses than these.
+    FakeKubelet beside(String otherNamespace, Path otherFolder) {
+        return new FakeKubelet(client, otherNamespace, program, otherFolder, period, addresses.share());
+    }
+
+    private FakeKubelet(
+            KubernetesClient client,
+            String namespace,
+            Path program,
+            Path folder,
+            Duration period,
+            PodAddresses addresses) {
+        this.addresses = addresses;
         this.period = period;
         this.client = client;
         this.namespace = namespace;
@@ -206,6 +222,10 @@ final class FakeKubelet implements AutoCloseable {
                         earlier.process.destroy();
                         earlier.process.onExit().join();
                     });
+            // These belong to a pod, not to its PVC.
+            for (String file : List.of("internal", "password", "profile", "copy")) {
+                Files.deleteIfExists(disk.resolve(file));
+            }
             this.tls = new TlsVolume(client, disk.resolve("tls"));
             tls.follow(pod);
             this.process = start();

@@ -4,6 +4,7 @@ import io.redisreplicaset.operator.TestFork;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /// An address for each pod, on this machine's loopback link and nowhere else.
@@ -13,10 +14,23 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PodAddresses implements AutoCloseable {
     private final List<String> given = new ArrayList<>();
-    private int count;
+    private final AtomicInteger counter;
+
+    PodAddresses() {
+        this(new AtomicInteger());
+    }
+
+    private PodAddresses(AtomicInteger counter) {
+        this.counter = counter;
+    }
+
+    /// Another pool that gives none of this one's addresses, and is closed by itself.
+    PodAddresses share() {
+        return new PodAddresses(counter);
+    }
 
     synchronized String next() {
-        count++;
+        int count = counter.incrementAndGet();
         String address = "10.77." + TestFork.index() + "." + count;
         // An earlier run may have been killed before it could take it away.
         if (!change("replace", address)) {

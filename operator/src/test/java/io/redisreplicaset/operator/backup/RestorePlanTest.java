@@ -41,6 +41,11 @@ final class RestorePlanTest {
     @Test
     void a_set_that_inherits_volumes_is_not_restored() {
         set.getMetadata().setAnnotations(Map.of(SetIdentity.ANNOTATION, "earlier"));
+        assertThat(plan(Optional.of(good))).as("without volumes").isInstanceOf(RestorePlan.From.class);
+
+        set.setSpec(
+                BackupSketch.set("{bootstrap: {fromBackup: {name: day-1}}, persistence: {enabled: true, size: 1Gi}}", 0)
+                        .getSpec());
 
         assertThat(plan(Optional.of(good))).isEqualTo(new RestorePlan.Nothing());
     }

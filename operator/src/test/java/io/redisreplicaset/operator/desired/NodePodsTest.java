@@ -85,7 +85,7 @@ final class NodePodsTest {
                         "--replicaset-name",
                         "cache-0",
                         "--replicaset-password-file",
-                        "/etc/rrs-internal/password",
+                        "/etc/rrs-internal/password-in-$(RRS_NODE_NAMESPACE)",
                         "--replicaset-profile-file",
                         "/etc/rrs-profile/profile",
                         "--replicaset-profile-copy",
@@ -124,12 +124,15 @@ final class NodePodsTest {
         assertThat(volume(pod, "internal").getSecret().getDefaultMode()).isEqualTo(0440);
         assertThat(container.getEnv())
                 .extracting(EnvVar::getName, EnvVar::getValue)
-                .containsExactly(tuple("RRS_NODE_PASSWORD_FILE", "/etc/rrs/password"));
-        assertThat(container.getEnv()).allMatch(variable -> variable.getValueFrom() == null);
+                .containsExactly(
+                        tuple("RRS_NODE_PASSWORD_FILE", "/etc/rrs/password"), tuple("RRS_NODE_NAMESPACE", null));
+        assertThat(container.getEnv().getFirst().getValueFrom()).isNull();
+        assertThat(container.getEnv().getLast().getValueFrom().getSecretKeyRef())
+                .isNull();
         assertThat(container.getEnvFrom()).isEmpty();
         assertThat(container.getArgs())
                 .filteredOn(argument -> argument.contains("pass") || argument.contains("auth"))
-                .containsExactly("--replicaset-password-file", "/etc/rrs-internal/password");
+                .containsExactly("--replicaset-password-file", "/etc/rrs-internal/password-in-$(RRS_NODE_NAMESPACE)");
     }
 
     @Test

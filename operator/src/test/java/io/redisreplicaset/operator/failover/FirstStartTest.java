@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.api.FailoverStage;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.topology.Action;
 import io.redisreplicaset.operator.topology.Deadlines;
+import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.NodeSketch;
 import io.redisreplicaset.operator.topology.SetSketch;
 import java.util.List;
@@ -80,6 +81,17 @@ final class FirstStartTest {
 
         assertThat(lacking(election(set, FailoverKind.FAILOVER).forecast()).isRisk())
                 .isTrue();
+    }
+
+    @Test
+    void inherited_volumes_without_data_need_the_users_approval() {
+        SetSketch set = allPromisedFirst(3);
+        set.volumes = Disks.INHERITED_VOLUMES;
+        assertThat(lacking(result(set, FailoverKind.BOOTSTRAP)).isRisk()).isTrue();
+
+        set.allowDataLoss = OptionalLong.of(EPOCH);
+
+        assertThat(won(result(set, FailoverKind.BOOTSTRAP)).dataLoss()).isPresent();
     }
 
     @Test

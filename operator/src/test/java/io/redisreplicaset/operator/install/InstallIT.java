@@ -82,6 +82,7 @@ final class InstallIT {
                         "update redisreplicaset.io/redisreplicasets/status market",
                         "create batch/jobs market",
                         "update redisreplicaset.io/redisreplicasetbackups/status market",
+                        "patch redisreplicaset.io/redisreplicasetbackups market",
                         "create /pods market",
                         "delete /pods market",
                         "patch /pods market",

@@ -9,7 +9,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 
-/// As much of a client as reads and writes Secrets.
+/// As much of a client as reads and writes Secrets. Any other object exists as it is asked for.
 final class FakeSecrets {
     final Map<String, Secret> stored = new HashMap<>();
     boolean refusesWrites;
@@ -24,7 +24,7 @@ final class FakeSecrets {
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {
                     case "secrets", "inNamespace" -> api(MixedOperation.class, subject);
                     case "withName", "resource" -> api(NamespaceableResource.class, arguments[0]);
-                    case "get" -> stored.get((String) subject);
+                    case "get" -> subject instanceof String name ? stored.get(name) : subject;
                     case "create", "update" -> write((Secret) subject);
                     default -> throw new AssertionError(method);
                 }));

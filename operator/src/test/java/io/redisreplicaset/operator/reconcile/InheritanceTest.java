@@ -18,25 +18,25 @@ final class InheritanceTest {
 
     @Test
     void without_volumes_there_is_nothing_to_inherit() {
-        assertThat(Inheritance.of(set, List.of())).isEqualTo(new Inheritance.Nothing());
+        assertThat(inheritance(set, List.of())).isEqualTo(new Inheritance.Nothing());
     }
 
     @Test
     void volumes_of_an_earlier_set_bring_its_identity() {
-        assertThat(Inheritance.of(set, List.of(claim("data-vault-0", "old"), claim("data-vault-1", "old"))))
+        assertThat(inheritance(set, List.of(claim("data-vault-0", "old"), claim("data-vault-1", "old"))))
                 .isEqualTo(new Inheritance.Volumes("old"));
     }
 
     @Test
     void volumes_of_its_own_are_none() {
-        assertThat(Inheritance.of(
+        assertThat(inheritance(
                         set, List.of(claim("data-vault-0", set.getMetadata().getUid()))))
                 .isEqualTo(new Inheritance.Nothing());
     }
 
     @Test
     void volumes_of_two_sets_are_for_a_person_to_sort() {
-        assertThat(Inheritance.of(set, List.of(claim("data-vault-0", "old"), claim("data-vault-1", "older"))))
+        assertThat(inheritance(set, List.of(claim("data-vault-0", "old"), claim("data-vault-1", "older"))))
                 .isEqualTo(new Inheritance.Mixed(Set.of("old", "older")));
     }
 
@@ -44,7 +44,7 @@ final class InheritanceTest {
     void a_set_that_has_begun_takes_on_no_other_identity() {
         set.setStatus(RedisReplicaSetStatus.empty().toBuilder().epoch(1).build());
 
-        assertThat(Inheritance.of(set, List.of(claim("data-vault-3", "old")))).isEqualTo(new Inheritance.Nothing());
+        assertThat(inheritance(set, List.of(claim("data-vault-3", "old")))).isEqualTo(new Inheritance.Nothing());
     }
 
     @Test
@@ -54,12 +54,13 @@ final class InheritanceTest {
                 .build());
 
         assertThat(SetIdentity.of(set)).isEqualTo("old");
-        assertThat(Inheritance.of(set, List.of(claim("data-vault-0", "older")))).isEqualTo(new Inheritance.Nothing());
+        assertThat(inheritance(set, List.of(claim("data-vault-0", "old")))).isEqualTo(new Inheritance.Nothing());
+        assertThat(inheritance(set, List.of(claim("data-vault-0", "older")))).isInstanceOf(Inheritance.Blocked.class);
     }
 
     @Test
     void a_set_that_keeps_nothing_inherits_nothing() {
-        assertThat(Inheritance.of(SpecYaml.set("vault", "{}"), List.of(claim("data-vault-0", "old"))))
+        assertThat(inheritance(SpecYaml.set("vault", "{}"), List.of(claim("data-vault-0", "old"))))
                 .isEqualTo(new Inheritance.Nothing());
     }
 
@@ -71,7 +72,7 @@ final class InheritanceTest {
                 .endMetadata()
                 .build();
 
-        assertThat(Inheritance.of(set, List.of(going, claim("data-vault-backup", "old"))))
+        assertThat(inheritance(set, List.of(going, claim("data-vault-backup", "old"))))
                 .isEqualTo(new Inheritance.Nothing());
     }
 
@@ -80,12 +81,15 @@ final class InheritanceTest {
         RedisReplicaSet wish =
                 SpecYaml.set("vault", "persistence: {enabled: true, size: 1Gi, fromVolumeSnapshot: monday}");
 
-        assertThat(Inheritance.of(wish, List.of())).isEqualTo(new Inheritance.Snapshot("monday"));
-        assertThat(Inheritance.of(wish, List.of(claim("data-vault-1", "old"))))
-                .isEqualTo(new Inheritance.Volumes("old"));
-        assertThat(Inheritance.of(
+        assertThat(inheritance(wish, List.of())).isEqualTo(new Inheritance.Snapshot("monday"));
+        assertThat(inheritance(wish, List.of(claim("data-vault-1", "old")))).isEqualTo(new Inheritance.Volumes("old"));
+        assertThat(inheritance(
                         wish, List.of(claim("data-vault-0", wish.getMetadata().getUid()))))
                 .isEqualTo(new Inheritance.Nothing());
+    }
+
+    private static Inheritance inheritance(RedisReplicaSet set, List<PersistentVolumeClaim> pvcs) {
+        return Inheritance.of(new StoredData(set, pvcs, List.of()), false);
     }
 
     private static PersistentVolumeClaim claim(String name, String setId) {

@@ -76,6 +76,7 @@ final class SetSecretsTest {
     void a_hand_made_connection_secret_is_told_of_and_not_waited_for() {
         Secret foreign = ConnectionSecret.of(set, "theirs", Optional.empty(), Optional.empty());
         foreign.getMetadata().setOwnerReferences(List.of());
+        foreign.getMetadata().setLabels(Map.of());
         stored.put("cache-connection", foreign);
         SetSecrets secrets = ofANewOperator();
 

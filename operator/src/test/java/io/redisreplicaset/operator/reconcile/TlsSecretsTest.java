@@ -84,10 +84,22 @@ final class TlsSecretsTest {
     void a_secret_of_that_name_that_is_somebody_elses_is_left_alone() {
         Secret foreign = TlsSecret.holding(OWN, "cache-tls-ca", Map.of());
         foreign.getMetadata().setOwnerReferences(List.of());
+        foreign.getMetadata().setLabels(Map.of());
         api.stored.put("cache-tls-ca", foreign);
 
         assertThat(readByANewOperator(OWN, NOW).refusal()).contains("Secret cache-tls-ca exists and is not this set's");
         assertThat(api.stored).containsOnly(Map.entry("cache-tls-ca", foreign));
+    }
+
+    @Test
+    void an_orphaned_authority_is_adopted_with_its_key() {
+        readByANewOperator(OWN, NOW);
+        Secret orphan = api.stored.get("cache-tls-ca");
+        orphan.getMetadata().setOwnerReferences(List.of());
+
+        assertThat(readByANewOperator(OWN, NOW).refusal()).isEmpty();
+        assertThat(api.stored.get("cache-tls-ca").hasOwnerReferenceFor(OWN)).isTrue();
+        assertThat(api.stored.get("cache-tls-ca").getData()).isEqualTo(orphan.getData());
     }
 
     @Test

@@ -1,0 +1,299 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
+import io.redisreplicaset.operator.desired.InternalPasswordFile;
+import io.redisreplicaset.operator.desired.Labels;
+import io.redisreplicaset.operator.desired.Names;
+import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.PruneProtection;
+import io.redisreplicaset.operator.desired.SetIdentity;
+import io.redisreplicaset.operator.telemetry.SetReference;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Reunites a set with its identity and its pods after a restore, a `kubectl replace` or an orphaning delete.
+///
+/// The identity is stored with the data: on each PVC, and in each pod's arguments. The set's annotation only repeats
+/// it. Other orphans are adopted by their writers: [ChildObjects], [MasterSlices] and [NamedSecrets].
+final class SetRecovery {
+    /// The init container through which Velero's file system backup fills the volumes of a restored pod.
+    private static final String VELERO_RESTORE = "restore-wait";
+
+    private final Cluster cluster;
+    private final KubernetesClient client;
+    private final SetEventSources sources;
+    private final NamedSecrets secrets;
+
+    SetRecovery(Cluster cluster, SetEventSources sources) {
+        this.cluster = cluster;
+        this.client = cluster.client();
+        this.sources = sources;
+        this.secrets = new NamedSecrets(client, cluster.metrics());
+    }
+
+    /// The set with the operator's annotations that it has lost. Reads only caches, so that a standby can call it, and
+    /// no failover depends on a write.
+    ///
+    /// @param before the same set in the previous reconcile
+    RedisReplicaSet withIdentity(RedisReplicaSet set, RedisReplicaSet before) {
+        if (SetIdentity.on(set).isPresent()) {
+            return set;
+        }
+        if (before.restoresVolumeSnapshot() && set.getStatus().master() == null) {
+            return withAnnotations(set, restoring(set, SetIdentity.of(before)));
+        }
+        if (set.getStatus().epoch() == 0) {
+            return set;
+        }
+        String identity = cached(set).identity();
+        return identity.equals(SetIdentity.of(set))
+                ? set
+                : withAnnotations(set, Map.of(SetIdentity.ANNOTATION, identity));
+    }
+
+    private static RedisReplicaSet withAnnotations(RedisReplicaSet set, Map<String, String> annotations) {
+        RedisReplicaSet copy = set.withSpec(set.getSpec(), set.getMetadata().getGeneration());
+        copy.setMetadata(set.getMetadata().edit().addToAnnotations(annotations).build());
+        return copy;
+    }
+
+    private static Map<String, String> restoring(RedisReplicaSet set, String setId) {
+        return Map.of(
+                SetIdentity.ANNOTATION,
+                setId,
+                RedisReplicaSet.RESTORING,
+                set.getMetadata().getUid());
+    }
+
+    /// Takes the next step towards a set that may create pods and command data nodes. A set that has a failover record
+    /// and a pod causes no request.
+    ///
+    /// @throws IllegalStateException the VolumeSnapshot cannot be used, or the set is being deleted
+    RecoveryStep advance(RedisReplicaSet set) {
+        StoredData data = cached(set);
+        if (!cluster.pods().of(set).isEmpty()
+                || (ownsAccount(set) && data.orphanedPods().isEmpty())) {
+            return inherit(data, OrphanedSecrets.none(set));
+        }
+        // A restore creates these just before the set, so the caches may not have them yet.
+        data = live(set);
+        OrphanedSecrets orphaned = OrphanedSecrets.read(secrets, set);
+        List<Pod> copies = data.orphanedPods().stream()
+                .filter(pod -> orphaned.areFromOtherNamespace() || InternalPasswordFile.isOfOtherNamespace(pod))
+                .toList();
+        if (!copies.isEmpty()) {
+            return deletePods(set, copies, "were copied from another namespace");
+        }
+        if (set.getStatus().epoch() > 0 && !data.identity().equals(SetIdentity.of(set))) {
+            annotate(set, Map.of(SetIdentity.ANNOTATION, data.identity()));
+            return new RecoveryStep.Reread();
+        }
+        RecoveryStep step = inherit(data, orphaned);
+        return step instanceof RecoveryStep.Proceed ? takeOver(data, orphaned) : step;
+    }
+
+    private boolean ownsAccount(RedisReplicaSet set) {
+        return sources.accounts
+                .get(new ResourceID(
+                        Names.account(set.getMetadata().getName()),
+                        set.getMetadata().getNamespace()))
+                .filter(account -> account.hasOwnerReferenceFor(set))
+                .isPresent();
+    }
+
+    private RecoveryStep inherit(StoredData data, OrphanedSecrets orphaned) {
+        RedisReplicaSet set = data.set();
+        return switch (Inheritance.of(data, orphaned.holdInternalPassword())) {
+            case Inheritance.Nothing _ -> new RecoveryStep.Proceed();
+            case Inheritance.Blocked(String why) -> new RecoveryStep.Blocked(why);
+            case Inheritance.Mixed(Set<String> setIds) ->
+                new RecoveryStep.Blocked("The PVCs or pods of this name belong to " + setIds.size() + " sets: "
+                        + new TreeSet<>(setIds) + ". Delete all but those of one set; a PVC names its set in the"
+                        + " annotation " + SetIdentity.ANNOTATION + ".");
+            case Inheritance.Garbage(List<String> pvcs) ->
+                new RecoveryStep.Wait("Waiting for Kubernetes to delete the PVCs " + String.join(", ", pvcs)
+                        + ", which a deleted set of this name owns");
+            case Inheritance.Volumes(String setId) -> {
+                annotate(set, Map.of(SetIdentity.ANNOTATION, setId));
+                emit(
+                        set,
+                        Reason.VOLUMES_INHERITED,
+                        "The volumes of an earlier set of this name are there: going on with their data");
+                yield new RecoveryStep.Reread();
+            }
+            case Inheritance.Pods(String setId) -> {
+                annotate(set, Map.of(SetIdentity.ANNOTATION, setId));
+                yield new RecoveryStep.Reread();
+            }
+            case Inheritance.StaleIdentity _ -> {
+                List<Pod> own = cluster.pods().of(set);
+                if (!own.isEmpty()) {
+                    yield deletePods(set, own, "have lost their PVCs");
+                }
+                annotate(set, Collections.singletonMap(SetIdentity.ANNOTATION, null));
+                yield new RecoveryStep.Reread();
+            }
+            case Inheritance.Snapshot(String name) -> startFromSnapshot(data, name);
+        };
+    }
+
+    private RecoveryStep startFromSnapshot(StoredData data, String snapshot) {
+        RedisReplicaSet set = data.set();
+        // It would be taken for the PVC that is filled from the snapshot.
+        Optional<PersistentVolumeClaim> terminating = data.pvcs().stream()
+                .filter(PersistentVolumeClaim::isMarkedForDeletion)
+                .findFirst();
+        if (terminating.isPresent()) {
+            return new RecoveryStep.Wait("The restore waits until the PVC "
+                    + terminating.get().getMetadata().getName() + " is gone");
+        }
+        annotate(set, restoring(set, new SnapshotStore(client, set.getMetadata().getNamespace()).identityOn(snapshot)));
+        return new RecoveryStep.Reread();
+    }
+
+    /// Continues with the orphaned pods, or else separates the set from its original.
+    private RecoveryStep takeOver(StoredData data, OrphanedSecrets orphaned) {
+        RedisReplicaSet set = data.set();
+        RedisReplicaSetSpec spec = set.getSpec();
+        List<Pod> strangers = data.orphanedPods().stream()
+                .filter(pod -> !runsIdentity(set, pod))
+                .toList();
+        if (!strangers.isEmpty() && spec.persistence().enabled()) {
+            return deletePods(set, strangers, "run another set");
+        }
+        if (!data.memberPods().isEmpty()) {
+            adoptPods(data);
+        } else if (orphaned.holdInternalPassword()) {
+            orphaned.replaceInternalPassword(secrets);
+            // With a failover record, the election reports the loss.
+            if (!spec.persistence().enabled()
+                    && spec.bootstrap() == null
+                    && spec.source() == null
+                    && set.getStatus().epoch() == 0) {
+                emit(
+                        set,
+                        Reason.DATA_LOST,
+                        "This set was restored without running pods and has no volumes, so it starts empty");
+            }
+        }
+        return new RecoveryStep.Proceed();
+    }
+
+    private RecoveryStep deletePods(RedisReplicaSet set, List<Pod> pods, String why) {
+        List<Pod> filling = pods.stream().filter(SetRecovery::isBeingRestored).toList();
+        if (!filling.isEmpty()) {
+            return new RecoveryStep.Wait("Waiting for Velero to restore the volumes of " + names(filling));
+        }
+        SetStore.requireLive(client, set);
+        pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(cluster.pods()::delete);
+        return new RecoveryStep.Wait("Waiting for the pods " + names(pods) + " to end, which " + why);
+    }
+
+    static boolean isBeingRestored(Pod pod) {
+        boolean hasFinished = pod.getStatus() != null
+                && pod.getStatus().getInitContainerStatuses().stream()
+                        .anyMatch(status ->
+                                VELERO_RESTORE.equals(status.getName()) && Boolean.TRUE.equals(status.getReady()));
+        return !hasFinished
+                && !pod.isMarkedForDeletion()
+                && pod.getSpec().getInitContainers().stream()
+                        .anyMatch(container -> VELERO_RESTORE.equals(container.getName()));
+    }
+
+    private static boolean runsIdentity(RedisReplicaSet set, Pod pod) {
+        return SetIdentity.runBy(pod).equals(Optional.of(SetIdentity.of(set)));
+    }
+
+    private void adoptPods(StoredData data) {
+        RedisReplicaSet set = data.set();
+        List<Pod> orphans = data.orphanedPods().stream()
+                .filter(pod -> runsIdentity(set, pod) && !InternalPasswordFile.isOfOtherNamespace(pod))
+                .toList();
+        if (!orphans.isEmpty()) {
+            SetStore.requireLive(client, set);
+            orphans.forEach(pod -> cluster.pods().setOwners(pod, Ownership.afterAdoption(set, pod)));
+            emit(set, Reason.PODS_ADOPTED, "Adopted the pods " + names(orphans) + ", which had no owner");
+        }
+    }
+
+    /// Writes back what the set and its objects have lost while it runs. No failover waits for this.
+    ///
+    /// @param set as [#withIdentity] returned it
+    /// @param stored as the API server last returned it
+    void repair(RedisReplicaSet set, RedisReplicaSet stored) {
+        StoredData data = cached(set);
+        adoptPods(data);
+        cluster.slices().adopt(set);
+        if (SetIdentity.on(set).isPresent()
+                && SetIdentity.on(stored).isEmpty()
+                && set.getStatus().epoch() > 0) {
+            annotate(set, Map.of(SetIdentity.ANNOTATION, SetIdentity.of(set)));
+        }
+        data.pvcs().forEach(this::protect);
+    }
+
+    /// A value that the user has set stays.
+    private void protect(PersistentVolumeClaim pvc) {
+        Map<String, String> missing = new HashMap<>(PruneProtection.ANNOTATIONS);
+        missing.keySet().removeAll(pvc.getMetadata().getAnnotations().keySet());
+        if (!missing.isEmpty() && !pvc.isMarkedForDeletion()) {
+            PersistentVolumeClaim patched = client.resource(pvc)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            json(Map.of("metadata", Map.of("annotations", missing))));
+            cluster.metrics().wrote("persistentvolumeclaim");
+            sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(pvc), patched, pvc);
+        }
+    }
+
+    private StoredData cached(RedisReplicaSet set) {
+        return new StoredData(
+                set, sources.claims.getSecondaryResources(set), cluster.pods().labelled(set));
+    }
+
+    private StoredData live(RedisReplicaSet set) {
+        String namespace = set.getMetadata().getNamespace();
+        Map<String, String> labels = Labels.selector(set.getMetadata().getName());
+        return new StoredData(
+                set,
+                client.persistentVolumeClaims()
+                        .inNamespace(namespace)
+                        .withLabels(labels)
+                        .list()
+                        .getItems(),
+                client.pods().inNamespace(namespace).withLabels(labels).list().getItems());
+    }
+
+    /// The UID in the patch keeps it from a later set of the same name.
+    private void annotate(RedisReplicaSet set, Map<String, ?> annotations) {
+        Map<String, Object> metadata = Map.of("uid", set.getMetadata().getUid(), "annotations", annotations);
+        client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), json(Map.of("metadata", metadata)));
+        cluster.metrics().wrote("annotation");
+    }
+
+    private String json(Object patch) {
+        return client.getKubernetesSerialization().asJson(patch);
+    }
+
+    private void emit(RedisReplicaSet set, Reason reason, String message) {
+        cluster.events().tell(SetReference.of(set), reason, message);
+    }
+
+    private static String names(List<Pod> pods) {
+        return pods.stream().map(pod -> pod.getMetadata().getName()).sorted().collect(Collectors.joining(", "));
+    }
+}

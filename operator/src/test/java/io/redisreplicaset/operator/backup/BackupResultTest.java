@@ -1,0 +1,93 @@
+package io.redisreplicaset.operator.backup;
+
+import static io.redisreplicaset.operator.backup.BackupSketch.POLICY;
+import static io.redisreplicaset.operator.backup.BackupSketch.backup;
+import static io.redisreplicaset.operator.backup.BackupSketch.day;
+import static io.redisreplicaset.operator.backup.BackupSketch.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.api.BackupPhase;
+import io.redisreplicaset.operator.api.BackupStatus;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Backup objects that come back without their status.
+final class BackupResultTest {
+    @Test
+    void a_finished_backup_gets_its_status_back_instead_of_running() {
+        for (BackupPhase phase : List.of(BackupPhase.COMPLETED, BackupPhase.FAILED)) {
+            assertThat(next(restored(1, phase))).isEqualTo(backup(1, phase).getStatus());
+        }
+    }
+
+    @Test
+    void only_a_finished_backup_without_the_annotation_needs_one() {
+        RedisReplicaSetBackup running = backup(1, BackupPhase.RUNNING);
+
+        assertThat(BackupResult.missing(running, running.getStatus())).isEmpty();
+        assertThat(BackupResult.missing(
+                        restored(1, BackupPhase.COMPLETED),
+                        backup(1, BackupPhase.COMPLETED).getStatus()))
+                .isEmpty();
+    }
+
+    @Test
+    void a_manifest_that_is_reused_under_another_name_runs() {
+        RedisReplicaSetBackup renamed = restored(1, BackupPhase.COMPLETED);
+        renamed.getMetadata().setName("another");
+
+        assertThat(next(renamed).phase()).isEqualTo(BackupPhase.RUNNING);
+    }
+
+    @Test
+    void a_restored_backup_without_a_readable_result_fails() {
+        for (Map<String, String> labels :
+                List.of(Map.of(Schedule.LABEL, "earlier-set"), Map.of("velero.io/restore-name", "r"))) {
+            RedisReplicaSetBackup bare = restored(1, BackupPhase.COMPLETED);
+            bare.getMetadata().setAnnotations(Map.of());
+            bare.getMetadata().setLabels(labels);
+
+            assertThat(next(bare).phase()).isEqualTo(BackupPhase.FAILED);
+        }
+        for (String text : List.of("{", "null", "{}", "[]")) {
+            RedisReplicaSetBackup damaged = restored(1, BackupPhase.COMPLETED);
+            damaged.getMetadata().setAnnotations(Map.of(BackupResult.ANNOTATION, text));
+
+            assertThat(next(damaged).message()).contains("does not run again");
+        }
+    }
+
+    @Test
+    void a_restored_backup_neither_expires_nor_displaces_a_later_one() {
+        RedisReplicaSetBackup restored = restored(1, BackupPhase.COMPLETED);
+        restored.setStatus(next(restored));
+        List<RedisReplicaSetBackup> all =
+                List.of(restored, backup(2, BackupPhase.COMPLETED), backup(3, BackupPhase.COMPLETED));
+
+        assertThat(Retention.surplus(set(POLICY, 2), all)).isEmpty();
+        assertThat(all.stream().sorted(Retention.NEWEST_FIRST).toList().getLast())
+                .isSameAs(restored);
+    }
+
+    /// Created again on day 9, with another UID.
+    private static RedisReplicaSetBackup restored(int day, BackupPhase phase) {
+        RedisReplicaSetBackup backup = backup(day, phase);
+        backup.getMetadata()
+                .setAnnotations(Map.of(
+                        BackupResult.ANNOTATION,
+                        BackupResult.missing(backup, backup.getStatus()).orElseThrow()));
+        backup.getMetadata().setUid("4567cdef-01");
+        backup.getMetadata().setCreationTimestamp(day(9).toString());
+        backup.setStatus(BackupStatus.NEW);
+        return backup;
+    }
+
+    private static BackupStatus next(RedisReplicaSetBackup backup) {
+        BackupStep step = new BackupMachine(backup, Optional.of(set(POLICY, 2)), day(9)).next(new JobOutcome.Absent());
+        assertThat(step).isInstanceOf(BackupStep.Write.class);
+        return ((BackupStep.Write) step).status();
+    }
+}
