@@ -46,9 +46,9 @@ record OrphanedSecrets(
 
     /// Adopts the Secrets with a new password for the operator and the data nodes. Only for a set without pods.
     ///
-    /// A copy has the identity of its original, and its volumes remember the original master's address. With
-    /// another password, neither its data nodes nor the operator on its behalf can log in there. The emptied profile
-    /// is rebuilt from the spec and the other Secrets.
+    /// A copy has the identity of its original, and its volumes remember the original master's address.
+    /// With another password, neither its data nodes nor the operator on its behalf can log in there.
+    /// The emptied profile is rebuilt from the spec and the other Secrets.
     void replaceInternalPassword(NamedSecrets secrets) {
         profile.ifPresent(secret -> secrets.adopt(set, secret, Map.of()));
         internal.ifPresent(secret -> secrets.adopt(

@@ -118,7 +118,7 @@ final class DisasterRecoveryIT {
     private static Stream<Set<Lost>> losses() {
         return IntStream.iterate((1 << Lost.values().length) - 1, bits -> bits >= 0, bits -> bits - 1)
                 .mapToObj(bits -> Arrays.stream(Lost.values())
-                        .filter(lost -> (bits & (1 << lost.ordinal())) != 0)
+                        .filter(lost -> (bits & (1 << List.of(Lost.values()).indexOf(lost))) != 0)
                         .collect(Collectors.toSet()));
     }
 
