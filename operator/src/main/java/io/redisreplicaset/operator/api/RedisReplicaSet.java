@@ -78,6 +78,9 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     public static final String GROUP = "redisreplicaset.io";
     public static final String VERSION = "v1alpha1";
 
+    /// The operator's own annotation on a set that has taken over the identity of an earlier one.
+    public static final String SET_ID = GROUP + "/set-id";
+
     /// The operator's own annotation on a new set that begins with a VolumeSnapshot, until it has a master.
     public static final String RESTORING = GROUP + "/restoring";
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// before it creates a pod, and again whenever the annotation is lost.
 public final class SetIdentity {
     /// On a set: the identity that it inherited. On a claim: that of the set whose data it holds.
-    public static final String ANNOTATION = RedisReplicaSet.GROUP + "/set-id";
+    public static final String ANNOTATION = RedisReplicaSet.SET_ID;
 
     private SetIdentity() {}
 

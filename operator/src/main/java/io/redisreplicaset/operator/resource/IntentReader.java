@@ -3,7 +3,6 @@ package io.redisreplicaset.operator.resource;
 import io.redisreplicaset.operator.api.Problem;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetSpec;
-import io.redisreplicaset.operator.desired.SetIdentity;
 import io.redisreplicaset.operator.topology.Disks;
 import io.redisreplicaset.operator.topology.SetIntent;
 import java.time.Duration;
@@ -52,7 +51,7 @@ public final class IntentReader {
         if (set.restoresVolumeSnapshot()) {
             return Disks.RESTORED_VOLUMES;
         }
-        return SetIdentity.on(set).isPresent() ? Disks.INHERITED_VOLUMES : Disks.VOLUMES;
+        return annotation(set, RedisReplicaSet.SET_ID).isPresent() ? Disks.INHERITED_VOLUMES : Disks.VOLUMES;
     }
 
     /// What is wrong with the annotations; such a command is as good as not given.
