@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.tls.TestCertificates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class TlsSecretsTest {
@@ -94,12 +95,13 @@ final class TlsSecretsTest {
     @Test
     void an_orphaned_authority_is_adopted_with_its_key() {
         readByANewOperator(OWN, NOW);
-        Secret orphan = api.stored.get("cache-tls-ca");
+        Secret orphan = Objects.requireNonNull(api.stored.get("cache-tls-ca"));
         orphan.getMetadata().setOwnerReferences(List.of());
 
         assertThat(readByANewOperator(OWN, NOW).refusal()).isEmpty();
-        assertThat(api.stored.get("cache-tls-ca").hasOwnerReferenceFor(OWN)).isTrue();
-        assertThat(api.stored.get("cache-tls-ca").getData()).isEqualTo(orphan.getData());
+        Secret adopted = Objects.requireNonNull(api.stored.get("cache-tls-ca"));
+        assertThat(adopted.hasOwnerReferenceFor(OWN)).isTrue();
+        assertThat(adopted.getData()).isEqualTo(orphan.getData());
     }
 
     @Test
