@@ -1,16 +1,21 @@
 package io.redisreplicaset.operator.plugin;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.redisreplicaset.operator.api.BootstrapSpec;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
+import io.redisreplicaset.operator.desired.BackupJobs;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodeContainer;
@@ -23,10 +28,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -75,7 +82,8 @@ final class BundleCommand implements Callable<Integer> {
                     output == null ? Path.of(named.name() + "-" + Instant.now().getEpochSecond() + ".zip") : output;
             int missing;
             try (Bundle bundle = create(file)) {
-                addObjects(bundle, named, set);
+                Set<String> backupObjects = addBackups(bundle, named, set);
+                addObjects(bundle, named, set, backupObjects);
                 addNodes(bundle, named);
                 addOperators(bundle, named.client());
                 missing = bundle.missing();
@@ -97,7 +105,8 @@ final class BundleCommand implements Callable<Integer> {
         }
     }
 
-    private static void addObjects(Bundle bundle, NamedSet named, RedisReplicaSet set) throws IOException {
+    private static void addObjects(Bundle bundle, NamedSet named, RedisReplicaSet set, Set<String> backupObjects)
+            throws IOException {
         KubernetesClient client = named.client();
         bundle.add("redisreplicaset.yaml", () -> yaml(client, List.of(set)));
         for (Class<? extends HasMetadata> kind : KINDS) {
@@ -108,18 +117,47 @@ final class BundleCommand implements Callable<Integer> {
                 () -> yaml(
                         client,
                         client.v1().events().inNamespace(named.namespace()).list().getItems().stream()
-                                .filter(event -> isAbout(named.name(), event))
+                                .filter(event -> isAbout(named.name(), event)
+ || backupObjects.contains(event.getInvolvedObject().getName()))
                                 .toList()));
         bundle.add("failovers.txt", () -> String.join("\n", FailoverText.lines(set.getStatus(), named.events(set))));
     }
 
+    /// Adds the set's backups and the one it is restored from, their Jobs, and the pods of those with their logs.
+    ///
+    /// @return the names of these objects
+    private static Set<String> addBackups(Bundle bundle, NamedSet named, RedisReplicaSet set) throws IOException {
+        KubernetesClient client = named.client();
+        Map<String, String> ofJobs = Map.of(BackupJobs.SET_LABEL, named.name());
+        Set<String> names = new HashSet<>();
+        Function<List<? extends HasMetadata>, String> noted = objects -> {
+            objects.forEach(object -> names.add(object.getMetadata().getName()));
+            return yaml(client, objects);
+        };
+        bundle.add("redisreplicasetbackups.yaml", () -> noted.apply(backups(named, set)));
+        bundle.add("jobs.yaml", () -> noted.apply(named.labelled(Job.class, ofJobs)));
+        List<Pod> pods = bundle.fetch("jobs", () -> named.labelled(Pod.class, ofJobs)).orElse(List.of());
+        bundle.add("job-pods.yaml", () -> noted.apply(pods));
+        for (Pod pod : pods) {
+            for (Container container : pod.getSpec().getContainers()) {
+                String path = "jobs/" + pod.getMetadata().getName() + "." + container.getName();
+                addLogs(bundle, path, client, pod, container.getName());
+            }
+        }
+        return names;
+    }
+
+    private static List<RedisReplicaSetBackup> backups(NamedSet named, RedisReplicaSet set) {
+        BootstrapSpec bootstrap = set.getSpec().bootstrap();
+        String restored = bootstrap == null ? null : bootstrap.fromBackup().name();
+        return named.client().resources(RedisReplicaSetBackup.class).inNamespace(named.namespace()).list().getItems().stream()
+                .filter(backup -> named.name().equals(backup.getSpec().setName())
+                        || backup.getMetadata().getName().equals(restored))
+                .toList();
+    }
+
     private static <T extends HasMetadata> List<T> children(NamedSet named, Class<T> kind) {
-        return named.client()
-                .resources(kind)
-                .inNamespace(named.namespace())
-                .withLabels(Labels.selector(named.name()))
-                .list()
-                .getItems();
+        return named.labelled(kind, Labels.selector(named.name()));
     }
 
     /// The set, its pods and its claims, also those that are gone.

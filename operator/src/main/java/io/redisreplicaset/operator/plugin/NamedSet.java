@@ -1,6 +1,7 @@
 package io.redisreplicaset.operator.plugin;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The set that the user named, and the way to it.
 record NamedSet(KubernetesClient client, String namespace, String name) implements AutoCloseable {
@@ -60,11 +62,20 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
     }
 
     void annotate(String annotation, String value) {
-        var patch = Map.of("metadata", Map.of("annotations", Map.of(annotation, value)));
+        annotate(Map.of(annotation, value));
+    }
+
+    /// In one write. A null value removes the annotation.
+    void annotate(Map<String, ? extends @Nullable String> annotations) {
+        var patch = Map.of("metadata", Map.of("annotations", annotations));
         resource()
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         client.getKubernetesSerialization().asJson(patch));
+    }
+
+    <T extends HasMetadata> List<T> labelled(Class<T> kind, Map<String, String> labels) {
+        return client.resources(kind).inNamespace(namespace).withLabels(labels).list().getItems();
     }
 
     PodResource pod(String node) {
