@@ -45,6 +45,7 @@ public final class NodePods {
         Map<String, String> annotations = new LinkedHashMap<>(spec.podAnnotations());
         annotations.putIfAbsent(SAFE_TO_EVICT, String.valueOf(isSafeToEvict(spec)));
         annotations.putAll(UserMetadata.remembered(spec));
+        RestartRequest.on(set).ifPresent(value -> annotations.put(RestartRequest.ANNOTATION, value));
         if (!DefaultResources.applyTo(spec)) {
             annotations.put(PodResize.BASE_REVISION, PodRevision.apartFromResources(spec, image, tls));
         }

@@ -13,6 +13,7 @@ import io.redisreplicaset.operator.coordinator.SetRuntime;
 import io.redisreplicaset.operator.coordinator.SourceKeeper;
 import io.redisreplicaset.operator.desired.NodeCommand;
 import io.redisreplicaset.operator.desired.PodRevision;
+import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.failover.FailoverStep;
 import io.redisreplicaset.operator.local.StateFile.State;
 import io.redisreplicaset.operator.page.SetJournal;
@@ -69,6 +70,9 @@ final class LocalSet implements SetRuntime {
     private volatile RedisReplicaSet set;
     private boolean mayCreate = true;
 
+    /// The last [RestartRequest]. It outlives its annotation, whose removal must restart nothing.
+    private volatile String restart;
+
     /// A label belongs to the process that it was given to. The next one on the same disk is master of nothing, and
     /// what it has read there is old: no client is led to it before it has a part in the set again.
     private record Label(NodeRole role, String incarnation) {}
@@ -89,6 +93,7 @@ final class LocalSet implements SetRuntime {
             Consumer<Action.Emit> events) {
         this.options = options;
         this.set = set;
+        this.restart = RestartRequest.on(set).orElse("");
         this.folder = folder;
         this.state = state;
         this.clock = clock;
@@ -112,6 +117,7 @@ final class LocalSet implements SetRuntime {
     /// From here on this is wanted.
     void apply(RedisReplicaSet wanted) {
         set = wanted;
+        RestartRequest.on(wanted).ifPresent(value -> restart = value);
         news.run();
     }
 
@@ -212,7 +218,7 @@ final class LocalSet implements SetRuntime {
     @Override
     public SetIntent intent() {
         SetIntent intent = IntentReader.intent(
-                resource(), PodRevision.of(set.getSpec(), options.nodeProgram().toString()));
+                resource(), PodRevision.of(set.getSpec(), options.nodeProgram() + restart));
         // A folder outlives its process, whatever the spec says about volumes.
         Disks disks = intent.isCache() ? Disks.FOLDERS : Disks.VOLUMES;
         return new SetIntent(

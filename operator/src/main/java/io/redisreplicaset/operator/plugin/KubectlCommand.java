@@ -18,6 +18,7 @@ import picocli.CommandLine.ScopeType;
             StatusCommand.class,
             FailoversCommand.class,
             PromoteCommand.class,
+            RestartCommand.class,
             BackupCommand.class,
             CutoverCommand.class,
             CliCommand.class,

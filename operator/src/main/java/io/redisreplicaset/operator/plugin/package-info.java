@@ -7,6 +7,7 @@
 /// | `SetChoice`, `NamedSet` | which set in which cluster is meant; all that is read of it |
 /// | `StatusCommand`, `StatusText` | `status`; the set with its tree, as lines |
 /// | `FailoversCommand`, `FailoverText` | `failovers`; Events as a time line |
+/// | `RestartCommand` | `restart`: requests a rolling restart, and waits for it |
 /// | `PromoteCommand` | `promote`: asks for a switchover, and waits for it |
 /// | `BackupCommand` | `backup`: asks for one, and waits for it |
 /// | `CutoverCommand` | `cutover`: asks for the cut-over from a source, and waits for it |
@@ -17,3 +18,4 @@
 package io.redisreplicaset.operator.plugin;
 
 import org.jspecify.annotations.NullMarked;
+

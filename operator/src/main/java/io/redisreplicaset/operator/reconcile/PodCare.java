@@ -10,6 +10,7 @@ import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.NodePods;
 import io.redisreplicaset.operator.desired.PodDifference;
 import io.redisreplicaset.operator.desired.PodResize;
+import io.redisreplicaset.operator.desired.RestartRequest;
 import io.redisreplicaset.operator.desired.TlsSetup;
 import io.redisreplicaset.operator.telemetry.SetEvents;
 import io.redisreplicaset.operator.telemetry.SetReference;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,9 @@ final class PodCare {
     /// The revision of a pod that has to be replaced for the sake of its resources.
     private static final String NOT_RESIZED = "not-resized";
 
+    /// The revision of a pod that has to be replaced because of a [RestartRequest].
+    private static final String RESTARTING = "restarting";
+
     private final SetPods pods;
     private final SetEvents events;
     private final InstantSource wallClock;
@@ -49,7 +54,11 @@ final class PodCare {
     /// @param troubles what was told of pods that do not run, by their identity; holds what is so afterwards
     /// @return a sentence for each pod of which the API server refused a change
     List<String> tend(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
-        List<Pod> present = pods.of(set);
+        // The master comes last: if it were the only outdated pod for a moment, it would be restarted first.
+        List<Pod> present = pods.of(set).stream()
+                .sorted(Comparator.comparing(
+                        pod -> pod.getMetadata().getName().equals(set.getStatus().master())))
+                .toList();
         tellTroubles(set, present, troubles);
         List<String> refusals = new ArrayList<>();
         for (Pod pod : present) {
@@ -96,6 +105,10 @@ final class PodCare {
         Pod wanted = NodePods.pod(set, ordinal, NodeRole.JOINING, image, tls);
         // These two follow the data node's state, and a pod may lack them on purpose.
         wanted.getMetadata().getLabels().keySet().removeAll(Set.of(Labels.ROLE, Labels.REACHABLE));
+        if (RestartRequest.isDue(set, pod)) {
+            markForRestart(wanted, pod);
+            return;
+        }
         switch (PodResize.between(wanted, pod, wallClock.instant())) {
             case PodResize.None _ -> relabel(wanted, pod);
             case PodResize.Impossible(String why) -> leaveToTheRoll(set, pod, why, wanted);
@@ -103,6 +116,18 @@ final class PodCare {
                 pods.resize(pod, resources)
                         .ifPresentOrElse(
                                 why -> leaveToTheRoll(set, pod, why, wanted), () -> noteResized(set, pod, revision));
+        }
+    }
+
+    /// Changes the pod's revision, so that the rolling update replaces it even if the request is removed meanwhile.
+    private void markForRestart(Pod wanted, Pod pod) {
+        boolean isReplacedAnyway = PodDifference.between(wanted, pod) instanceof PodDifference.Replace
+                && !pod.getMetadata().getAnnotations().containsKey(PodResize.BASE_REVISION);
+        if (!isReplacedAnyway) {
+            Map<String, @Nullable String> annotations = new HashMap<>();
+            // Otherwise a resize in place would restore the revision.
+            annotations.put(PodResize.BASE_REVISION, null);
+            pods.relabel(pod, Map.of(Labels.REVISION, RESTARTING), annotations);
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The fields and annotations that make an [Upkeep]. These annotations are states: the operator takes none away.
-final class UpkeepReader {
+public final class UpkeepReader {
     /// Names a revision, so that an approval which is left behind does not approve the next update.
-    private static final String APPROVE_MASTER_UPDATE = RedisReplicaSet.GROUP + "/approve-master-update";
+    public static final String APPROVE_MASTER_UPDATE = RedisReplicaSet.GROUP + "/approve-master-update";
 
     /// Names of nodes, with commas between them.
     private static final String FENCED_NODES = RedisReplicaSet.GROUP + "/fenced-nodes";
