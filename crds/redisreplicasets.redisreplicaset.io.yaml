@@ -671,7 +671,7 @@ spec:
                     minimum: 0
                     type: integer
                   secretRef:
-                    description: "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth. The reference cannot be changed; to change the password in the Secret rotates it."
+                    description: "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth. The reference cannot be changed once the set has started; to change the password in the Secret rotates it."
                     properties:
                       key:
                         default: password
@@ -975,9 +975,12 @@ spec:
                 type: object
               config:
                 additionalProperties:
+                  maxItems: 0
                   maxLength: 512
-                  type: string
-                description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. Keys that the operator owns, such as port, dir and requirepass, are refused by name. A change is tried on one replica and applied without a restart, save for the few keys that a node reads only at its start."
+                  maxProperties: 0
+                  pattern: "^-?([^-\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]*)?$"
+                  x-kubernetes-preserve-unknown-fields: true
+                description: "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. A value is a string, a number or a boolean, and a size may be a quantity such as 2Gi. Keys that the operator owns, such as port, dir and requirepass, are refused by name. A change is tried on one replica and applied without a restart, save for the few keys that a node reads only at its start."
                 maxProperties: 64
                 type: object
               durability:
@@ -1161,7 +1164,7 @@ spec:
                     type: object
                   enabled:
                     default: false
-                    description: Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and goes with the pod. Cannot be changed once the set exists.
+                    description: Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and goes with the pod. Cannot be changed once the set has started.
                     type: boolean
                   fromVolumeSnapshot:
                     description: "A VolumeSnapshot of this namespace whose data a new set begins with. Without effect on a set that has begun, or that finds retained volumes."
@@ -1178,12 +1181,12 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: "Size of each node's volume, for example 10Gi. It may grow, never shrink."
+                    description: "Size of each node's volume, for example 10Gi. Raising it expands the volumes; lowering it shrinks none."
                     maxLength: 32
                     pattern: "^[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(([KMGTPE]i)|[numkMGTPE]|([eE][+-]?[0-9]+))?$"
                     x-kubernetes-int-or-string: true
                   storageClassName:
-                    description: "StorageClass of the volumes. Default: that of the cluster. Cannot be changed once the set exists."
+                    description: "StorageClass of the volumes. Default: that of the cluster. A change applies to new PVCs and to those that have no volume yet."
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -1199,15 +1202,6 @@ spec:
                 - fieldPath: .size
                   message: size must be greater than 0
                   rule: '!has(self.size) || quantity(string(self.size)).isGreaterThan(quantity(''0''))'
-                - fieldPath: .enabled
-                  message: persistence cannot be switched on or off once the set exists
-                  rule: self.enabled == oldSelf.enabled
-                - fieldPath: .storageClassName
-                  message: the storage class cannot be changed once the set exists
-                  rule: has(self.storageClassName) == has(oldSelf.storageClassName) && (!has(self.storageClassName) || self.storageClassName == oldSelf.storageClassName)
-                - fieldPath: .size
-                  message: "a volume can grow, not shrink"
-                  rule: '!has(self.size) || !has(oldSelf.size) || quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0'
                 - fieldPath: .autoGrow
                   message: autoGrow needs persistence.enabled
                   rule: '!has(self.autoGrow) || self.enabled'
@@ -2190,18 +2184,6 @@ spec:
             - fieldPath: .durability
               message: QuorumFsync needs persistence.enabled
               rule: self.durability != 'QuorumFsync' || (has(self.persistence) && self.persistence.enabled)
-            - fieldPath: .config
-              message: a key is a redis.conf directive in lower case
-              rule: "!has(self.config) || self.config.all(k, k.matches('^[a-z][a-z0-9-]{0,63}$'))"
-            - fieldPath: .config
-              message: "keys that start with replicaset-, cluster- or tls- belong to the operator"
-              rule: "!has(self.config) || !self.config.exists(k, ['replicaset-', 'cluster-', 'tls-'].exists(p, k.startsWith(p)))"
-            - fieldPath: .config
-              message: a value is one line and does not start with --
-              rule: "!has(self.config) || self.config.all(k, (!self.config[k].startsWith('--') && !self.config[k].matches(r'[\\x00-\\x1f\\x7f]')))"
-            - fieldPath: .auth
-              message: the Secret of the password cannot be changed once the set exists
-              rule: (has(self.auth) && has(self.auth.secretRef)) == (has(oldSelf.auth) && has(oldSelf.auth.secretRef)) && (!has(self.auth) || !has(self.auth.secretRef) || self.auth.secretRef == oldSelf.auth.secretRef)
             - fieldPath: .nodeSelector
               message: every key and value has the syntax of a label
               rule: "!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.nodeSelector[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))"
@@ -2216,16 +2198,13 @@ spec:
               rule: '!self.hibernated || self.persistence.enabled'
             - fieldPath: .hibernated
               message: "hibernation needs the default of shutdown-on-sigterm, which saves"
-              rule: '!self.hibernated || !has(self.config) || !(''shutdown-on-sigterm'' in self.config)'
+              rule: "!self.hibernated || !dyn(self).?config[?'shutdown-on-sigterm'].hasValue()"
             - fieldPath: .bootstrap
               message: only a new set is restored
               rule: '!has(self.bootstrap) || has(oldSelf.bootstrap)'
             - fieldPath: .bootstrap
               message: "a set begins with a backup or with a VolumeSnapshot, not with both"
               rule: '!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)'
-            - fieldPath: .replicas
-              message: "a hibernated set needs its voters to wake up: scale it down afterwards"
-              rule: '!oldSelf.hibernated || self.replicas >= oldSelf.replicas'
             - fieldPath: .podDisruptionBudget.maxUnavailable
               message: "is 1, or leaves a majority of the replicas"
               rule: self.podDisruptionBudget.maxUnavailable == 1 || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas
@@ -2234,118 +2213,277 @@ spec:
               rule: "!has(self.topologySpreadConstraints) || self.topologySpreadConstraints.all(c, has(c.topologyKey) && c.topologyKey != '' && has(c.maxSkew) && c.maxSkew >= 1 && has(c.whenUnsatisfiable) && c.whenUnsatisfiable in ['DoNotSchedule', 'ScheduleAnyway'])"
             - fieldPath: ".config['aclfile']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''aclfile'' in self.config)'
+              rule: "!dyn(self).?config[?'aclfile'].hasValue()"
             - fieldPath: ".config['admin-bind']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''admin-bind'' in self.config)'
+              rule: "!dyn(self).?config[?'admin-bind'].hasValue()"
             - fieldPath: ".config['admin-port']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''admin-port'' in self.config)'
+              rule: "!dyn(self).?config[?'admin-port'].hasValue()"
             - fieldPath: ".config['appenddirname']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''appenddirname'' in self.config)'
+              rule: "!dyn(self).?config[?'appenddirname'].hasValue()"
             - fieldPath: ".config['appendfilename']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''appendfilename'' in self.config)'
+              rule: "!dyn(self).?config[?'appendfilename'].hasValue()"
             - fieldPath: ".config['bind']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''bind'' in self.config)'
+              rule: "!dyn(self).?config[?'bind'].hasValue()"
             - fieldPath: ".config['bind-source-addr']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''bind-source-addr'' in self.config)'
+              rule: "!dyn(self).?config[?'bind-source-addr'].hasValue()"
+            - fieldPath: ".config['cluster-allow-pubsubshard-when-down']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-allow-pubsubshard-when-down'].hasValue()"
+            - fieldPath: ".config['cluster-allow-reads-when-down']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-allow-reads-when-down'].hasValue()"
+            - fieldPath: ".config['cluster-allow-replica-migration']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-allow-replica-migration'].hasValue()"
+            - fieldPath: ".config['cluster-announce-bus-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-bus-port'].hasValue()"
+            - fieldPath: ".config['cluster-announce-hostname']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-hostname'].hasValue()"
+            - fieldPath: ".config['cluster-announce-ip']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-ip'].hasValue()"
+            - fieldPath: ".config['cluster-announce-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-port'].hasValue()"
+            - fieldPath: ".config['cluster-announce-tls-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-announce-tls-port'].hasValue()"
+            - fieldPath: ".config['cluster-config-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-config-file'].hasValue()"
+            - fieldPath: ".config['cluster-enabled']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-enabled'].hasValue()"
+            - fieldPath: ".config['cluster-link-sendbuf-limit']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-link-sendbuf-limit'].hasValue()"
+            - fieldPath: ".config['cluster-migration-barrier']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-migration-barrier'].hasValue()"
+            - fieldPath: ".config['cluster-node-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-node-timeout'].hasValue()"
+            - fieldPath: ".config['cluster-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-port'].hasValue()"
+            - fieldPath: ".config['cluster-preferred-endpoint-type']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-preferred-endpoint-type'].hasValue()"
+            - fieldPath: ".config['cluster-replica-no-failover']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-replica-no-failover'].hasValue()"
+            - fieldPath: ".config['cluster-replica-validity-factor']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-replica-validity-factor'].hasValue()"
+            - fieldPath: ".config['cluster-require-full-coverage']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-require-full-coverage'].hasValue()"
+            - fieldPath: ".config['cluster-slave-no-failover']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slave-no-failover'].hasValue()"
+            - fieldPath: ".config['cluster-slave-validity-factor']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'cluster-slave-validity-factor'].hasValue()"
             - fieldPath: ".config['daemonize']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''daemonize'' in self.config)'
+              rule: "!dyn(self).?config[?'daemonize'].hasValue()"
             - fieldPath: ".config['dbfilename']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''dbfilename'' in self.config)'
+              rule: "!dyn(self).?config[?'dbfilename'].hasValue()"
             - fieldPath: ".config['dir']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''dir'' in self.config)'
+              rule: "!dyn(self).?config[?'dir'].hasValue()"
             - fieldPath: ".config['enable-protected-configs']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''enable-protected-configs'' in self.config)'
+              rule: "!dyn(self).?config[?'enable-protected-configs'].hasValue()"
             - fieldPath: ".config['exit-when-stdin-closes']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''exit-when-stdin-closes'' in self.config)'
+              rule: "!dyn(self).?config[?'exit-when-stdin-closes'].hasValue()"
             - fieldPath: ".config['include']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''include'' in self.config)'
+              rule: "!dyn(self).?config[?'include'].hasValue()"
             - fieldPath: ".config['loadmodule']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''loadmodule'' in self.config)'
+              rule: "!dyn(self).?config[?'loadmodule'].hasValue()"
             - fieldPath: ".config['logfile']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''logfile'' in self.config)'
+              rule: "!dyn(self).?config[?'logfile'].hasValue()"
             - fieldPath: ".config['masterauth']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''masterauth'' in self.config)'
+              rule: "!dyn(self).?config[?'masterauth'].hasValue()"
             - fieldPath: ".config['masteruser']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''masteruser'' in self.config)'
+              rule: "!dyn(self).?config[?'masteruser'].hasValue()"
             - fieldPath: ".config['pidfile']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''pidfile'' in self.config)'
+              rule: "!dyn(self).?config[?'pidfile'].hasValue()"
             - fieldPath: ".config['port']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''port'' in self.config)'
+              rule: "!dyn(self).?config[?'port'].hasValue()"
             - fieldPath: ".config['protected-mode']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''protected-mode'' in self.config)'
+              rule: "!dyn(self).?config[?'protected-mode'].hasValue()"
             - fieldPath: ".config['rename-command']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''rename-command'' in self.config)'
+              rule: "!dyn(self).?config[?'rename-command'].hasValue()"
             - fieldPath: ".config['replica-announce-ip']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''replica-announce-ip'' in self.config)'
+              rule: "!dyn(self).?config[?'replica-announce-ip'].hasValue()"
             - fieldPath: ".config['replica-announce-port']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''replica-announce-port'' in self.config)'
+              rule: "!dyn(self).?config[?'replica-announce-port'].hasValue()"
             - fieldPath: ".config['replica-read-only']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''replica-read-only'' in self.config)'
+              rule: "!dyn(self).?config[?'replica-read-only'].hasValue()"
             - fieldPath: ".config['replicaof']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''replicaof'' in self.config)'
+              rule: "!dyn(self).?config[?'replicaof'].hasValue()"
+            - fieldPath: ".config['replicaset-detection-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-detection-timeout'].hasValue()"
+            - fieldPath: ".config['replicaset-durability']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-durability'].hasValue()"
+            - fieldPath: ".config['replicaset-id']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-id'].hasValue()"
+            - fieldPath: ".config['replicaset-isolation']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-isolation'].hasValue()"
+            - fieldPath: ".config['replicaset-isolation-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-isolation-timeout'].hasValue()"
+            - fieldPath: ".config['replicaset-master-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-master-port'].hasValue()"
+            - fieldPath: ".config['replicaset-name']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-name'].hasValue()"
+            - fieldPath: ".config['replicaset-password-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-password-file'].hasValue()"
+            - fieldPath: ".config['replicaset-profile-copy']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-profile-copy'].hasValue()"
+            - fieldPath: ".config['replicaset-profile-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-profile-file'].hasValue()"
+            - fieldPath: ".config['replicaset-quorum-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-quorum-timeout'].hasValue()"
+            - fieldPath: ".config['replicaset-sentinel-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-sentinel-port'].hasValue()"
+            - fieldPath: ".config['replicaset-tls']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-tls'].hasValue()"
             - fieldPath: ".config['requirepass']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''requirepass'' in self.config)'
+              rule: "!dyn(self).?config[?'requirepass'].hasValue()"
             - fieldPath: ".config['sentinel']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''sentinel'' in self.config)'
+              rule: "!dyn(self).?config[?'sentinel'].hasValue()"
             - fieldPath: ".config['slave-announce-ip']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''slave-announce-ip'' in self.config)'
+              rule: "!dyn(self).?config[?'slave-announce-ip'].hasValue()"
             - fieldPath: ".config['slave-announce-port']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''slave-announce-port'' in self.config)'
+              rule: "!dyn(self).?config[?'slave-announce-port'].hasValue()"
             - fieldPath: ".config['slave-read-only']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''slave-read-only'' in self.config)'
+              rule: "!dyn(self).?config[?'slave-read-only'].hasValue()"
             - fieldPath: ".config['slaveof']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''slaveof'' in self.config)'
+              rule: "!dyn(self).?config[?'slaveof'].hasValue()"
             - fieldPath: ".config['supervised']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''supervised'' in self.config)'
+              rule: "!dyn(self).?config[?'supervised'].hasValue()"
             - fieldPath: ".config['syslog-enabled']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''syslog-enabled'' in self.config)'
+              rule: "!dyn(self).?config[?'syslog-enabled'].hasValue()"
             - fieldPath: ".config['syslog-facility']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''syslog-facility'' in self.config)'
+              rule: "!dyn(self).?config[?'syslog-facility'].hasValue()"
             - fieldPath: ".config['syslog-ident']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''syslog-ident'' in self.config)'
+              rule: "!dyn(self).?config[?'syslog-ident'].hasValue()"
+            - fieldPath: ".config['tls-auth-clients']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-auth-clients'].hasValue()"
+            - fieldPath: ".config['tls-ca-cert-dir']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-ca-cert-dir'].hasValue()"
+            - fieldPath: ".config['tls-ca-cert-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-ca-cert-file'].hasValue()"
+            - fieldPath: ".config['tls-cert-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-cert-file'].hasValue()"
+            - fieldPath: ".config['tls-ciphers']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-ciphers'].hasValue()"
+            - fieldPath: ".config['tls-ciphersuites']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-ciphersuites'].hasValue()"
+            - fieldPath: ".config['tls-client-cert-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-client-cert-file'].hasValue()"
+            - fieldPath: ".config['tls-client-key-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-client-key-file'].hasValue()"
+            - fieldPath: ".config['tls-client-key-file-pass']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-client-key-file-pass'].hasValue()"
+            - fieldPath: ".config['tls-cluster']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-cluster'].hasValue()"
+            - fieldPath: ".config['tls-dh-params-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-dh-params-file'].hasValue()"
+            - fieldPath: ".config['tls-key-file']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-key-file'].hasValue()"
+            - fieldPath: ".config['tls-key-file-pass']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-key-file-pass'].hasValue()"
+            - fieldPath: ".config['tls-port']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-port'].hasValue()"
+            - fieldPath: ".config['tls-prefer-server-ciphers']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-prefer-server-ciphers'].hasValue()"
+            - fieldPath: ".config['tls-protocols']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-protocols'].hasValue()"
+            - fieldPath: ".config['tls-replication']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-replication'].hasValue()"
+            - fieldPath: ".config['tls-session-cache-size']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-session-cache-size'].hasValue()"
+            - fieldPath: ".config['tls-session-cache-timeout']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-session-cache-timeout'].hasValue()"
+            - fieldPath: ".config['tls-session-caching']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'tls-session-caching'].hasValue()"
             - fieldPath: ".config['unixsocket']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''unixsocket'' in self.config)'
+              rule: "!dyn(self).?config[?'unixsocket'].hasValue()"
             - fieldPath: ".config['unixsocketperm']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''unixsocketperm'' in self.config)'
+              rule: "!dyn(self).?config[?'unixsocketperm'].hasValue()"
             - fieldPath: ".config['user']"
               message: belongs to the operator
-              rule: '!has(self.config) || !(''user'' in self.config)'
+              rule: "!dyn(self).?config[?'user'].hasValue()"
           status:
             default:
               observedGeneration: 0
@@ -2899,6 +3037,15 @@ spec:
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,48}[a-z0-9])?$')"
         - message: "metadata.name does not end in -ro, -nodes or -sentinel: these are the names of Services"
           rule: "!['-ro', '-nodes', '-sentinel'].exists(e, self.metadata.name.endsWith(e)) || (self.metadata.name.endsWith('-sentinel') && has(self.status))"
+        - fieldPath: .spec.persistence.enabled
+          message: persistence cannot be switched on or off once the set has started
+          rule: oldSelf.?status.?epoch.orValue(0) == 0 || self.spec.persistence.enabled == oldSelf.spec.persistence.enabled
+        - fieldPath: .spec.auth
+          message: the Secret of the password cannot be changed once the set has started
+          rule: "oldSelf.?status.?epoch.orValue(0) == 0 || (has(self.spec.auth) && has(self.spec.auth.secretRef) ? has(oldSelf.spec.auth) && has(oldSelf.spec.auth.secretRef) && self.spec.auth.secretRef == oldSelf.spec.auth.secretRef : !has(oldSelf.spec.auth) || !has(oldSelf.spec.auth.secretRef))"
+        - fieldPath: .spec.replicas
+          message: "a hibernated set needs its voters to wake up: scale it down afterwards"
+          rule: oldSelf.?status.?epoch.orValue(0) == 0 || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas
     served: true
     storage: true
     subresources:

@@ -1,5 +1,5 @@
-# Changes of an accepted spec, `from` one `to` another. Without a `field` the change must be accepted; with one it must be
-# refused, and name it.
+# Changes of the spec of a set that has started, `from` one `to` another. Without a `field` the change must be accepted; with
+# one it must be refused, and name it.
 - {case: waking up, from: {hibernated: true, persistence: {enabled: true, size: 1Gi}}, to: {persistence: {enabled: true, size: 1Gi}}}
 - {case: fewer nodes while asleep, field: spec.replicas, from: {hibernated: true, persistence: {enabled: true, size: 1Gi}}, to: {replicas: 1, persistence: {enabled: true, size: 1Gi}}}
 - {case: a restore into a set that exists, field: spec.bootstrap, from: {}, to: {bootstrap: {fromBackup: {name: b}}}}
@@ -21,7 +21,6 @@
   from: {persistence: {enabled: true, size: 1Gi}}
   to: {persistence: {enabled: true, size: 1024Mi}}
 - case: smaller
-  field: spec.persistence.size
   from: {persistence: {enabled: true, size: 1Gi}}
   to: {persistence: {enabled: true, size: 1G}}
 - case: no size any more
@@ -29,15 +28,12 @@
   from: {persistence: {enabled: true, size: 1Gi}}
   to: {persistence: {enabled: true}}
 - case: another storage class
-  field: spec.persistence.storageClassName
   from: {persistence: {enabled: true, size: 1Gi, storageClassName: fast}}
   to: {persistence: {enabled: true, size: 1Gi, storageClassName: slow}}
 - case: a storage class after all
-  field: spec.persistence.storageClassName
   from: {persistence: {enabled: true, size: 1Gi}}
   to: {persistence: {enabled: true, size: 1Gi, storageClassName: slow}}
 - case: no storage class after all
-  field: spec.persistence.storageClassName
   from: {persistence: {enabled: true, size: 1Gi, storageClassName: fast}}
   to: {persistence: {enabled: true, size: 1Gi}}
 - case: another reclaim policy

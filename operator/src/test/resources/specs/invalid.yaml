@@ -58,11 +58,11 @@
 - {case: a directive of the set's, field: spec.config, spec: {config: {replicaset-id: other}}}
 - {case: replicas that take writes, field: "spec.config[replica-read-only]", spec: {config: {replica-read-only: "no"}}}
 - {case: encryption by hand, field: spec.config, spec: {config: {tls-port: "6380"}}}
-- {case: a directive in capitals, field: spec.config, spec: {config: {PORT: "7000"}}}
-- {case: a directive with its dashes, field: spec.config, spec: {config: {--port: "7000"}}}
 - {case: a second line, field: spec.config, spec: {config: {maxmemory: "1gb\nrequirepass x"}}}
 - {case: a second directive, field: spec.config, spec: {config: {maxmemory: "--requirepass"}}}
-- {case: a number where a string is wanted, field: spec.config.timeout, spec: {config: {timeout: 0}}}
+- {case: a list as a value, field: spec.config.save, spec: {config: {save: [60, 1]}}}
+- {case: a map as a value, field: spec.config.save, spec: {config: {save: {"60": 1}}}}
+- {case: the port as a number, field: "spec.config[port]", spec: {config: {port: 7000}}}
 - {case: a value too long, field: spec.config, spec: {config: {maxmemory: "${repeat:513}"}}}
 - {case: the default user, field: "spec.auth.users[0].name", spec: {auth: {users: [{name: "default", rules: "+get", secretRef: {name: s}}]}}}
 - {case: the operator's user, field: "spec.auth.users[0].name", spec: {auth: {users: [{name: "replicaset", rules: "+get", secretRef: {name: s}}]}}}

@@ -122,3 +122,4 @@
 - {case: aliases and the Service over all nodes, spec: {services: {masterAliases: [redis-master, redis], allNodes: {}}}}
 - {case: metadata for all objects and for PVCs, spec: {inheritedMetadata: {labels: {team: shop}, annotations: {a/b: c d}}, pvcMetadata: {labels: {backup: daily}}}}
 - {case: a restricted default user without a password, spec: {auth: {defaultUser: {passwordless: true, rules: "~* +@read"}}}}
+- {case: config values of every scalar type, spec: {config: {timeout: 300, appendonly: true, maxmemory: 2Gi, latency-tracking-info-percentiles: 99.9, list-max-listpack-size: "-2", save: ""}}}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record AuthSpec(
         @JsonPropertyDescription(
                 "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth."
-                        + " The reference cannot be changed; to change the password in the Secret rotates it.")
+                        + " The reference cannot be changed once the set has started; to change the password in the Secret rotates it.")
         @Nullable
         SecretRef secretRef,
 

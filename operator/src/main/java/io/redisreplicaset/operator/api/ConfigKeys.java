@@ -13,13 +13,7 @@ import java.util.regex.Pattern;
 /// hand, each of them would work against it.
 public final class ConfigKeys {
     /// A directive, in the one spelling that the list is compared with: directives ignore case, maps do not.
-    static final String KEY_REGEX = "^[a-z][a-z0-9-]{0," + (Bounds.CONFIG_KEY_CHARS - 1) + "}$";
-
-    /// What would end the line of a configuration file.
-    static final String CONTROL_REGEX = "[\\x00-\\x1f\\x7f]";
-
-    /// What a command line would take for the next directive.
-    static final String DIRECTIVE_PREFIX = "--";
+    private static final String KEY_REGEX = "^[a-z][a-z0-9-]{0," + (Bounds.CONFIG_KEY_CHARS - 1) + "}$";
 
     /// The schema has one rule for each, so that a refusal names the key.
     static final Set<String> OWNED = new TreeSet<>(List.of(
@@ -62,18 +56,17 @@ public final class ConfigKeys {
             "aclfile",
             "sentinel"));
 
-    private static final String OWNED_PREFIXES = "['replicaset-', 'cluster-', 'tls-']";
+    /// `spec.config` in CEL. Its values have no single type, which hides the map from the type checker and its size
+    /// from the cost estimate. A rule can therefore look up a key, but cannot iterate.
+    static final String MAP_CEL = "dyn(self).?config";
 
-    /// True for a key `k` of the operator's, in CEL.
-    static final String OWNED_PREFIX_CEL = OWNED_PREFIXES + ".exists(p, k.startsWith(p))";
+    /// No control character, which could end the line of a configuration file, and no leading `--`, which a command
+    /// line would take for the next directive.
+    static final String VALUE_REGEX = "^-?([^-\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]*)?$";
 
-    /// True for a good value of the key `k`, in CEL.
-    static final String VALUE_CEL = "(!self.config[k].startsWith('" + DIRECTIVE_PREFIX
-            + "') && !self.config[k].matches(r'" + CONTROL_REGEX + "'))";
-
-    private static final List<String> PREFIXES = CelList.strings(OWNED_PREFIXES);
+    static final List<String> PREFIXES = List.of("replicaset-", "cluster-", "tls-");
     private static final Pattern KEY = Pattern.compile(KEY_REGEX);
-    private static final Pattern CONTROL = Pattern.compile(CONTROL_REGEX);
+    private static final Pattern VALUE = Pattern.compile(VALUE_REGEX);
 
     /// What a member of a set reads only at its start. A test holds this against the node's own table.
     private static final Set<String> READ_AT_START = Set.of(
@@ -112,6 +105,6 @@ public final class ConfigKeys {
     }
 
     static boolean isGoodValue(String value) {
-        return !value.startsWith(DIRECTIVE_PREFIX) && !CONTROL.matcher(value).find();
+        return VALUE.matcher(value).matches();
     }
 }

@@ -19,20 +19,6 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".size",
         message = "size must be greater than 0")
 @ValidationRule(
-        value = "self.enabled == oldSelf.enabled",
-        fieldPath = ".enabled",
-        message = "persistence cannot be switched on or off once the set exists")
-@ValidationRule(
-        value = "has(self.storageClassName) == has(oldSelf.storageClassName)"
-                + " && (!has(self.storageClassName) || self.storageClassName == oldSelf.storageClassName)",
-        fieldPath = ".storageClassName",
-        message = "the storage class cannot be changed once the set exists")
-@ValidationRule(
-        value = "!has(self.size) || !has(oldSelf.size)"
-                + " || quantity(string(self.size)).compareTo(quantity(string(oldSelf.size))) >= 0",
-        fieldPath = ".size",
-        message = "a volume can grow, not shrink")
-@ValidationRule(
         value = "!has(self.autoGrow) || self.enabled",
         fieldPath = ".autoGrow",
         message = "autoGrow needs persistence.enabled")
@@ -54,15 +40,18 @@ import org.jspecify.annotations.Nullable;
 public record PersistenceSpec(
         @JsonPropertyDescription(
                 "Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and"
-                        + " goes with the pod. Cannot be changed once the set exists.")
+                        + " goes with the pod. Cannot be changed once the set has started.")
         @Default("false")
         boolean enabled,
 
-        @JsonPropertyDescription("Size of each node's volume, for example 10Gi. It may grow, never shrink.") @Nullable
+        @JsonPropertyDescription("Size of each node's volume, for example 10Gi. Raising it expands the volumes;"
+                + " lowering it shrinks none.")
+        @Nullable
         Quantity size,
 
         @JsonPropertyDescription(
-                "StorageClass of the volumes. Default: that of the cluster. Cannot be changed once the set exists.")
+                "StorageClass of the volumes. Default: that of the cluster. A change applies to new PVCs"
+                        + " and to those that have no volume yet.")
         @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String storageClassName,

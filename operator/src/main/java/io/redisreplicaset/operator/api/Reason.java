@@ -96,6 +96,16 @@ public enum Reason {
     GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
     DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
     VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A volume was asked to grow; the others wait for it."),
+    VOLUME_DELETING(
+            "VolumeDeleting", Severity.WARNING, "A PVC in use is being deleted; its data goes when its pod ends."),
+    VOLUME_RECREATED(
+            "VolumeRecreated",
+            Severity.NORMAL,
+            "A PVC is created again: it was deleted, or it never got a volume and the spec has changed."),
+    VOLUME_MISMATCH(
+            "VolumeMismatch",
+            Severity.WARNING,
+            "Existing volumes are larger than the spec's size or of another class, and stay as they are."),
     VOLUME_SNAPSHOT_CREATED(
             "VolumeSnapshotCreated",
             Severity.NORMAL,

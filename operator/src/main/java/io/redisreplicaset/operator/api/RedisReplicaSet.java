@@ -32,6 +32,23 @@ import java.util.Map;
 @ValidationRule(
         value = SetName.RESERVED_CEL,
         message = "metadata.name does not end in -ro, -nodes or -sentinel: these are the names of Services")
+@ValidationRule(
+        value = RedisReplicaSet.NEVER_STARTED_CEL
+                + " || self.spec.persistence.enabled == oldSelf.spec.persistence.enabled",
+        fieldPath = ".spec.persistence.enabled",
+        message = "persistence cannot be switched on or off once the set has started")
+@ValidationRule(
+        value = RedisReplicaSet.NEVER_STARTED_CEL + " || (has(self.spec.auth) && has(self.spec.auth.secretRef)"
+                + " ? has(oldSelf.spec.auth) && has(oldSelf.spec.auth.secretRef)"
+                + " && self.spec.auth.secretRef == oldSelf.spec.auth.secretRef"
+                + " : !has(oldSelf.spec.auth) || !has(oldSelf.spec.auth.secretRef))",
+        fieldPath = ".spec.auth",
+        message = "the Secret of the password cannot be changed once the set has started")
+@ValidationRule(
+        value = RedisReplicaSet.NEVER_STARTED_CEL
+                + " || !oldSelf.spec.hibernated || self.spec.replicas >= oldSelf.spec.replicas",
+        fieldPath = ".spec.replicas",
+        message = "a hibernated set needs its voters to wake up: scale it down afterwards")
 @AdditionalPrinterColumn(name = "REPLICAS", jsonPath = ".spec.replicas", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
         name = "READY",
@@ -83,6 +100,9 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
 
     /// The operator's own annotation on a new set that begins with a VolumeSnapshot, until it has a master.
     public static final String RESTORING = GROUP + "/restoring";
+
+    /// True until the first election. Before it no value of the spec has taken effect, so each may be corrected.
+    static final String NEVER_STARTED_CEL = "oldSelf.?status.?epoch.orValue(0) == 0";
 
     @Serial
     private static final long serialVersionUID = 1L;

@@ -32,23 +32,6 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".durability",
         message = "QuorumFsync needs persistence.enabled")
 @ValidationRule(
-        value = "!has(self.config) || self.config.all(k, k.matches('" + ConfigKeys.KEY_REGEX + "'))",
-        fieldPath = ".config",
-        message = "a key is a redis.conf directive in lower case")
-@ValidationRule(
-        value = "!has(self.config) || !self.config.exists(k, " + ConfigKeys.OWNED_PREFIX_CEL + ")",
-        fieldPath = ".config",
-        message = "keys that start with replicaset-, cluster- or tls- belong to the operator")
-@ValidationRule(
-        value = "!has(self.config) || self.config.all(k, " + ConfigKeys.VALUE_CEL + ")",
-        fieldPath = ".config",
-        message = "a value is one line and does not start with --")
-@ValidationRule(
-        value = "(has(self.auth) && has(self.auth.secretRef)) == (has(oldSelf.auth) && has(oldSelf.auth.secretRef))"
-                + " && (!has(self.auth) || !has(self.auth.secretRef) || self.auth.secretRef == oldSelf.auth.secretRef)",
-        fieldPath = ".auth",
-        message = "the Secret of the password cannot be changed once the set exists")
-@ValidationRule(
         value = "!has(self.nodeSelector) || self.nodeSelector.all(k, " + LabelSyntax.KEY_CEL
                 + " && self.nodeSelector[k].matches('" + LabelSyntax.VALUE_REGEX + "'))",
         fieldPath = ".nodeSelector",
@@ -67,7 +50,7 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".hibernated",
         message = "hibernation needs persistence.enabled")
 @ValidationRule(
-        value = "!self.hibernated || !has(self.config) || !('shutdown-on-sigterm' in self.config)",
+        value = "!self.hibernated || !" + ConfigKeys.MAP_CEL + "[?'shutdown-on-sigterm'].hasValue()",
         fieldPath = ".hibernated",
         message = "hibernation needs the default of shutdown-on-sigterm, which saves")
 @ValidationRule(
@@ -78,10 +61,6 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.bootstrap) || !has(self.persistence.fromVolumeSnapshot)",
         fieldPath = ".bootstrap",
         message = "a set begins with a backup or with a VolumeSnapshot, not with both")
-@ValidationRule(
-        value = "!oldSelf.hibernated || self.replicas >= oldSelf.replicas",
-        fieldPath = ".replicas",
-        message = "a hibernated set needs its voters to wake up: scale it down afterwards")
 @ValidationRule(
         value = "self.podDisruptionBudget.maxUnavailable == 1"
                 + " || 2 * self.podDisruptionBudget.maxUnavailable < self.replicas",
@@ -128,7 +107,8 @@ public record RedisReplicaSetSpec(
         PersistenceSpec persistence,
 
         @JsonPropertyDescription(
-                "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. Keys that the operator owns,"
+                "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. A value is a string, a"
+                        + " number or a boolean, and a size may be a quantity such as 2Gi. Keys that the operator owns,"
                         + " such as port, dir and requirepass, are refused by name. A change is tried on one replica and"
                         + " applied without a restart, save for the few keys that a node reads only at its start.")
         @Size(max = Bounds.CONFIG_ENTRIES)

@@ -78,6 +78,9 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
         try {
             ObjectNode complete = (ObjectNode) TOLERANT.readTree(DEFAULTS);
             overlay(complete, fields);
+            if (complete.get("config") instanceof ObjectNode config) {
+                ConfigValues.convert(config);
+            }
             return mapper.treeToValue(complete, RedisReplicaSetSpec.class);
         } catch (JsonProcessingException e) {
             return unreadable(

@@ -187,17 +187,6 @@ public final class SpecRules {
         if (now.enabled() != before.enabled()) {
             problem("spec.persistence.enabled", before.enabled() + " as it was created", String.valueOf(now.enabled()));
         }
-        if (!Objects.equals(now.storageClassName(), before.storageClassName())) {
-            problem(
-                    "spec.persistence.storageClassName",
-                    before.storageClassName() + " as it was created",
-                    String.valueOf(now.storageClassName()));
-        }
-        BigDecimal size = amount(now.size());
-        BigDecimal sizeBefore = amount(before.size());
-        if (size != null && sizeBefore != null && size.compareTo(sizeBefore) < 0) {
-            problem("spec.persistence.size", before.size() + " or more: a volume cannot shrink", now.size() + "");
-        }
         if (!Objects.equals(spec.passwordSecret(), old.passwordSecret())) {
             problem("spec.auth", "what it was when the set was created", "another Secret");
         }

@@ -14,6 +14,7 @@
 /// | [SpecRules] | the API server's rules again, for objects that it let through |
 /// | [Manifest] | a file, judged as `kubectl apply` would |
 /// | [RedisReplicaSetStatus] | what the operator knows, and the failover protocol's memory |
+/// | `ConfigValues` | numbers, booleans and quantities in `spec.config`, as redis.conf writes them |
 /// | [Bounds], [ConfigKeys] | how much, and which directives of redis.conf are not the user's |
 /// | [RedisReplicaSet] | the resource itself |
 /// | [AuthSpec], [PersistenceSpec], [ResourcesSpec] | `spec.auth`, `spec.persistence`, `spec.resources` |

@@ -9,6 +9,9 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 ///
 /// One budget over the whole set and not one a role: two budgets over one pod would make its eviction fail, and one
 /// over the master alone would block every drain of its host.
+///
+/// `unhealthyPodEvictionPolicy` stays at `IfHealthyBudget`. No pod of a set without a master is ready, and
+/// `AlwaysAllow` would let a drain evict all of them, with the only copies of the latest writes.
 public final class DisruptionBudget {
 
     private DisruptionBudget() {}

@@ -31,6 +31,7 @@
 /// | [UserMetadata] | the labels and annotations that the spec adds to objects |
 /// | [NodeContainer], [NodeImage], [NodePorts] | the node's container; its image; where it listens |
 /// | [PodSpread], [DefaultResources] | a pod's spread constraints; the requests of a set that names none |
+/// | [PvcRequest], [RestartRequest] | annotations: what a PVC was created for; a requested rolling restart |
 /// | [PvcName], `ScratchSpace` | the names of PVCs and their replacements; where temporary files go |
 /// | `PodAdditions` | what `spec.podTemplate` adds to a pod |
 /// | `NodeMemory`, `NodeProbes` | how a node's process divides its memory; how the kubelet asks after it |

@@ -217,8 +217,8 @@ final class LocalSet implements SetRuntime {
 
     @Override
     public SetIntent intent() {
-        SetIntent intent = IntentReader.intent(
-                resource(), PodRevision.of(set.getSpec(), options.nodeProgram() + restart));
+        SetIntent intent =
+                IntentReader.intent(resource(), PodRevision.of(set.getSpec(), options.nodeProgram() + restart));
         // A folder outlives its process, whatever the spec says about volumes.
         Disks disks = intent.isCache() ? Disks.FOLDERS : Disks.VOLUMES;
         return new SetIntent(

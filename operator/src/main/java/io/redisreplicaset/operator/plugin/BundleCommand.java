@@ -118,7 +118,8 @@ final class BundleCommand implements Callable<Integer> {
                         client,
                         client.v1().events().inNamespace(named.namespace()).list().getItems().stream()
                                 .filter(event -> isAbout(named.name(), event)
- || backupObjects.contains(event.getInvolvedObject().getName()))
+                                        || backupObjects.contains(
+                                                event.getInvolvedObject().getName()))
                                 .toList()));
         bundle.add("failovers.txt", () -> String.join("\n", FailoverText.lines(set.getStatus(), named.events(set))));
     }
@@ -136,7 +137,8 @@ final class BundleCommand implements Callable<Integer> {
         };
         bundle.add("redisreplicasetbackups.yaml", () -> noted.apply(backups(named, set)));
         bundle.add("jobs.yaml", () -> noted.apply(named.labelled(Job.class, ofJobs)));
-        List<Pod> pods = bundle.fetch("jobs", () -> named.labelled(Pod.class, ofJobs)).orElse(List.of());
+        List<Pod> pods =
+                bundle.fetch("jobs", () -> named.labelled(Pod.class, ofJobs)).orElse(List.of());
         bundle.add("job-pods.yaml", () -> noted.apply(pods));
         for (Pod pod : pods) {
             for (Container container : pod.getSpec().getContainers()) {
@@ -150,7 +152,13 @@ final class BundleCommand implements Callable<Integer> {
     private static List<RedisReplicaSetBackup> backups(NamedSet named, RedisReplicaSet set) {
         BootstrapSpec bootstrap = set.getSpec().bootstrap();
         String restored = bootstrap == null ? null : bootstrap.fromBackup().name();
-        return named.client().resources(RedisReplicaSetBackup.class).inNamespace(named.namespace()).list().getItems().stream()
+        return named
+                .client()
+                .resources(RedisReplicaSetBackup.class)
+                .inNamespace(named.namespace())
+                .list()
+                .getItems()
+                .stream()
                 .filter(backup -> named.name().equals(backup.getSpec().setName())
                         || backup.getMetadata().getName().equals(restored))
                 .toList();

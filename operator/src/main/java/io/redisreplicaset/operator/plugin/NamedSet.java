@@ -75,7 +75,11 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
     }
 
     <T extends HasMetadata> List<T> labelled(Class<T> kind, Map<String, String> labels) {
-        return client.resources(kind).inNamespace(namespace).withLabels(labels).list().getItems();
+        return client.resources(kind)
+                .inNamespace(namespace)
+                .withLabels(labels)
+                .list()
+                .getItems();
     }
 
     PodResource pod(String node) {

@@ -18,4 +18,3 @@
 package io.redisreplicaset.operator.plugin;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -14,6 +14,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.desired.PvcRequest;
 import io.redisreplicaset.operator.failure.PlainReason;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
@@ -23,6 +24,7 @@ import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.DiskSpace;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,12 +32,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The volumes of a set's nodes. A claim is made with its node and outlives it; it grows with the spec, and goes with
 /// the set, or with a node that is scaled away, only where the spec says so.
 final class NodeClaims {
     private static final String STORAGE = "storage";
+
+    /// On a PVC: the bytes that the operator last resized it to. A request by anyone else is never lowered.
+    private static final String RESIZED_TO = RedisReplicaSet.GROUP + "/resized-to";
 
     private final KubernetesClient client;
     private final SetEventSources sources;
@@ -68,20 +74,69 @@ final class NodeClaims {
                         .getItems());
         PvcName name = present.current(ordinal);
         if (present.named(name.toString()).isEmpty()) {
-            NodeVolumes.claim(set, name).ifPresent(wanted -> create(wanted, present.lostPredecessor(name)));
+            create(set, name, present);
         }
         return Optional.of(name);
     }
 
-    private void create(PersistentVolumeClaim wanted, Optional<String> lostPredecessor) {
-        lostPredecessor.ifPresent(lost -> wanted.getMetadata().getAnnotations().put(MemberPvcs.REPLACES, lost));
+    /// The PVC is at least as large as the smallest volume in use: it has to hold the same data, and those may have
+    /// grown beyond the spec's size.
+    ///
+    /// @return false if it exists already
+    boolean create(RedisReplicaSet set, PvcName name, MemberPvcs present) {
+        PersistentVolumeClaim wanted = NodeVolumes.claim(set, name).orElseThrow();
+        Map<String, String> annotations = wanted.getMetadata().getAnnotations();
+        annotations.put(PvcRequest.ANNOTATION, PvcRequest.of(set));
+        present.lostPredecessor(name).ifPresent(lost -> annotations.put(MemberPvcs.REPLACES, lost));
+        var resources = wanted.getSpec().getResources();
+        smallestBytes(set, present)
+                .filter(smallest -> smallest > bytes(resources.getRequests()))
+                .ifPresent(smallest ->
+                        resources.setRequests(Map.of(STORAGE, new Quantity(VolumePlan.quantity(smallest)))));
         try {
             client.resource(wanted).create();
             metrics.wrote("persistentvolumeclaim");
+            return true;
         } catch (KubernetesClientException refused) {
             if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw refused;
             }
+            return false;
+        }
+    }
+
+    /// A volume may be larger than its request, and a request may not have been met.
+    private static Optional<Long> smallestBytes(RedisReplicaSet set, MemberPvcs pvcs) {
+        return IntStream.range(0, set.getSpec().replicas())
+                .mapToObj(ordinal -> pvcs.named(pvcs.current(ordinal).toString()))
+                .flatMap(Optional::stream)
+                .filter(NodeClaims::isBound)
+                .map(pvc -> Math.min(
+                        bytes(pvc.getSpec().getResources().getRequests()),
+                        bytes(pvc.getStatus().getCapacity())))
+                .min(Comparator.naturalOrder());
+    }
+
+    private static boolean isBound(PersistentVolumeClaim pvc) {
+        return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase());
+    }
+
+    /// Deletes the PVC only if it has not changed since it was read: it may have got a volume meanwhile.
+    ///
+    /// @return whether it was deleted
+    boolean deleteUnchanged(PersistentVolumeClaim pvc) {
+        try {
+            boolean existed = !client.resource(pvc)
+                    .lockResourceVersion(pvc.getMetadata().getResourceVersion())
+                    .delete()
+                    .isEmpty();
+            metrics.wrote("persistentvolumeclaim");
+            return existed;
+        } catch (KubernetesClientException refused) {
+            if (refused.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw refused;
+            }
+            return false;
         }
     }
 
@@ -142,8 +197,7 @@ final class NodeClaims {
         for (int ordinal = 0; ordinal < set.getSpec().replicas(); ordinal++) {
             String node = view.intent().name(ordinal);
             current(set, ordinal)
-                    .filter(claim -> claim.getStatus() != null
-                            && "Bound".equals(claim.getStatus().getPhase()))
+                    .filter(NodeClaims::isBound)
                     .ifPresent(claim -> volumes.add(new VolumePlan.Volume(
                             claim.getMetadata().getName(),
                             view.record().isMaster(node),
@@ -151,9 +205,17 @@ final class NodeClaims {
                             bytes(claim.getStatus().getCapacity()),
                             view.fresh(node)
                                     .map(status -> status.disk().space())
-                                    .orElse(DiskSpace.UNKNOWN))));
+                                    .orElse(DiskSpace.UNKNOWN),
+                            Objects.toString(claim.getSpec().getStorageClassName(), ""),
+                            claim.isMarkedForDeletion(),
+                            hasOwnRequest(claim))));
         }
         return volumes;
+    }
+
+    private static boolean hasOwnRequest(PersistentVolumeClaim pvc) {
+        return String.valueOf(bytes(pvc.getSpec().getResources().getRequests()))
+                .equals(pvc.getMetadata().getAnnotations().get(RESIZED_TO));
     }
 
     private static long bytes(Map<String, Quantity> amounts) {
@@ -161,8 +223,10 @@ final class NodeClaims {
     }
 
     void grow(RedisReplicaSet set, VolumePlan.Growth growth) {
-        Map<String, Object> patch =
-                Map.of("spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
+        String bytes = String.valueOf(VolumePlan.bytes(new Quantity(growth.size())));
+        Map<String, Object> patch = Map.of(
+                "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
+                "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
         Optional<PersistentVolumeClaim> claim = sources.claims.get(
                 new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
         Consumer<String> tell = why -> events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, why);

@@ -56,8 +56,8 @@ final class PodCare {
     List<String> tend(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
         // The master comes last: if it were the only outdated pod for a moment, it would be restarted first.
         List<Pod> present = pods.of(set).stream()
-                .sorted(Comparator.comparing(
-                        pod -> pod.getMetadata().getName().equals(set.getStatus().master())))
+                .sorted(Comparator.comparing(pod ->
+                        pod.getMetadata().getName().equals(set.getStatus().master())))
                 .toList();
         tellTroubles(set, present, troubles);
         List<String> refusals = new ArrayList<>();

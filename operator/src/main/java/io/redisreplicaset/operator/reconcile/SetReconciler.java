@@ -183,7 +183,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private Duration pass(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         watched.lead();
         here.cluster().slices().clearCopiedAddresses(set, here.cluster().pods().labelled(set));
-        List<Problem> problems = SpecRules.problems(set, watched.lastAccepted());
+        List<Problem> problems = SpecRules.problems(set, watched.lastInEffect());
         if (!problems.isEmpty()) {
             return refuse(
                     watched, set, new SpecRefusal(problems, set.getMetadata().getGeneration()), here);
@@ -218,7 +218,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     /// A standby's pass. It writes nothing and emits no Event.
     private Duration standBy(WatchedSet watched, RedisReplicaSet set) throws InterruptedException {
         watched.standBy();
-        if (SpecRules.problems(set, watched.lastAccepted()).isEmpty()) {
+        if (SpecRules.problems(set, watched.lastInEffect()).isEmpty()) {
             watched.accept(set);
         }
         RedisReplicaSetSpec accepted = watched.lastAccepted();
@@ -317,7 +317,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         watched.runtime().tls().refresh(set);
         RedisReplicaSet stored = watched.runtime().stored();
         chores.recovery().runAll(set, List.of(() -> here.recovery().repair(set, stored)));
-        chores.claims().run(set, () -> here.cluster().claims().tend(set));
+        chores.claims().run(set, () -> watched.runtime().volumes().reconcile(set));
         String image = watched.runtime().image();
         TlsSetup tls = watched.runtime().tls().setup(set);
         chores.pods().run(set, () -> here.care().tend(set, image, tls, watched.troubles()));

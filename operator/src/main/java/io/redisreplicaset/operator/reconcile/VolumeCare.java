@@ -1,18 +1,22 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.Reason;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetStatus;
+import io.redisreplicaset.operator.desired.PvcName;
 import io.redisreplicaset.operator.resource.VolumePlan;
 import io.redisreplicaset.operator.telemetry.SetReference;
 import io.redisreplicaset.operator.topology.ClusterView;
+import java.util.List;
 import java.util.Optional;
 
 /// Carries out the [VolumePlan] of one set. Owned by the thread that reconciles the set.
 final class VolumeCare {
     private final Cluster cluster;
     private Optional<VolumePlan> plan = Optional.empty();
-    private Optional<String> toldWarning = Optional.empty();
+    private List<VolumePlan.Finding> reported = List.of();
 
     VolumeCare(Cluster cluster) {
         this.cluster = cluster;
@@ -33,12 +37,53 @@ final class VolumeCare {
                 .build();
     }
 
-    void grow(RedisReplicaSet set) {
-        Optional<String> warning = plan.flatMap(VolumePlan::warning);
-        if (warning.isPresent() && !warning.equals(toldWarning)) {
-            cluster.events().tell(SetReference.of(set), Reason.DISK_FILLING, warning.get());
+    /// Updates the existing PVCs and carries out the [PvcRepairs]. Any thread may call it.
+    ///
+    /// @return a sentence for each write that the API server refused
+    List<String> reconcile(RedisReplicaSet set) {
+        List<String> refusals = cluster.claims().tend(set);
+        MemberPvcs pvcs = cluster.claims().of(set);
+        PvcRepairs.of(set, pvcs, cluster.pods().of(set)).forEach(repair -> carryOut(set, pvcs, repair));
+        return refusals;
+    }
+
+    private void carryOut(RedisReplicaSet set, MemberPvcs pvcs, PvcRepairs.Repair repair) {
+        switch (repair) {
+            case PvcRepairs.Repair.CreatePvc(PvcName name) -> {
+                if (cluster.claims().create(set, name, pvcs)) {
+                    record(set, Reason.VOLUME_RECREATED, "PVC " + name + " was missing, and is created again");
+                }
+            }
+            case PvcRepairs.Repair.DeletePvc(PersistentVolumeClaim pvc) -> {
+                if (cluster.claims().deleteUnchanged(pvc)) {
+                    record(
+                            set,
+                            Reason.VOLUME_RECREATED,
+                            "Deleting PVC " + pvc.getMetadata().getName()
+                                    + ": it never got a volume, and spec.persistence has changed");
+                }
+            }
+            case PvcRepairs.Repair.DeletePod(Pod pod, String pvc) -> {
+                cluster.pods().delete(pod);
+                record(
+                        set,
+                        Reason.NODE_DELETED,
+                        "Deleting pod " + pod.getMetadata().getName() + ": it cannot start, because PVC " + pvc
+                                + " is being deleted");
+            }
         }
-        toldWarning = warning;
+    }
+
+    private void record(RedisReplicaSet set, Reason reason, String message) {
+        cluster.events().tell(SetReference.of(set), reason, message);
+    }
+
+    void grow(RedisReplicaSet set) {
+        List<VolumePlan.Finding> warnings = plan.map(VolumePlan::warnings).orElse(List.of());
+        warnings.stream()
+                .filter(warning -> !reported.contains(warning))
+                .forEach(warning -> record(set, warning.reason(), warning.message()));
+        reported = warnings;
         plan.flatMap(VolumePlan::next).ifPresent(growth -> cluster.claims().grow(set, growth));
     }
 }

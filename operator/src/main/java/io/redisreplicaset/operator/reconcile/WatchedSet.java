@@ -37,6 +37,7 @@ final class WatchedSet implements AutoCloseable {
     private volatile @Nullable SetCoordinator coordinator;
     private @Nullable RedisReplicaSetSpec lastAccepted;
     private @Nullable RedisReplicaSetSpec lastLed;
+    private @Nullable RedisReplicaSetSpec lastInEffect;
 
     WatchedSet(RedisReplicaSet set, Cluster cluster, BooleanSupplier leads, Runnable wake) {
         this.cluster = cluster;
@@ -140,6 +141,12 @@ final class WatchedSet implements AutoCloseable {
                 .ifPresent(this::accept);
     }
 
+    /// The last accepted spec, if the set had started by then. Only such a spec restricts later changes.
+    @Nullable
+    RedisReplicaSetSpec lastInEffect() {
+        return lastInEffect;
+    }
+
     /// Whether the last reconcile as the leader had another spec.
     boolean isNewToLeader(RedisReplicaSetSpec spec) {
         boolean isNew = !spec.equals(lastLed);
@@ -149,6 +156,7 @@ final class WatchedSet implements AutoCloseable {
 
     void accept(RedisReplicaSet set) {
         lastAccepted = set.getSpec();
+        lastInEffect = set.getStatus().epoch() > 0 ? set.getSpec() : null;
         runtime.accept(set);
     }
 

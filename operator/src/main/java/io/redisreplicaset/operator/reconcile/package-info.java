@@ -10,7 +10,7 @@
 ///     3  take wrong annotations away *               Commands.refuse
 ///     4  Services, account, budget, policy *         ChildObjects
 ///     5  read passwords and certificates             SetSecrets, TlsCare
-///     6  owners of the claims *                      NodeClaims.tend
+///     6  PVCs: owners, missing and outdated ones *   VolumeCare.reconcile
 ///     7  labels, resizes, ended pods *               PodCare
 ///     8  ask whether the next pod would be taken     PodTrial
 ///     9  SetCoordinator.settle ──► KubernetesSetRuntime
@@ -53,6 +53,7 @@
 /// | `NamedSecrets` | reads and writes one Secret |
 /// | `MasterSlices` | where the masters' Services lead |
 /// | `NodeClaims` | the volumes |
+/// | `PvcRepairs` | which PVCs are created again or deleted, so that Pending pods can start |
 /// | `SetRecovery`, `RecoveryStep` | restores a set's identity and adopts its pods; whether the reconcile continues |
 /// | `Inheritance`, `StoredData` | what a new set takes over; the PVCs and pods under its name, and their identity |
 /// | `OrphanedSecrets` | the Secrets of an earlier set, and a new internal password for a restored one |

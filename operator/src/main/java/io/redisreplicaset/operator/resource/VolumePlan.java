@@ -12,6 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which volume grows next, and whether all have room.
@@ -23,7 +25,16 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
 
     /// @param requestedBytes what the claim asks for
     /// @param capacityBytes what the claim has got
-    public record Volume(String claim, boolean isMasters, long requestedBytes, long capacityBytes, DiskSpace space) {
+    /// @param hasOwnRequest the operator has resized it to `requestedBytes`
+    public record Volume(
+            String claim,
+            boolean isMasters,
+            long requestedBytes,
+            long capacityBytes,
+            DiskSpace space,
+            String storageClass,
+            boolean isTerminating,
+            boolean hasOwnRequest) {
         boolean isGrowing() {
             return capacityBytes < requestedBytes;
         }
@@ -55,16 +66,33 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
 
     /// A volume that is filling goes first, and among equals the master's goes last.
     public Optional<Growth> next() {
-        if (volumes.stream().anyMatch(Volume::isGrowing)) {
-            return Optional.empty();
-        }
         long wanted = wantedBytes();
-        String size = wanted % MIB == 0 ? wanted / MIB + "Mi" : String.valueOf(wanted);
-        return volumes.stream()
+        List<Volume> staying =
+                volumes.stream().filter(volume -> !volume.isTerminating()).toList();
+        if (staying.stream().anyMatch(Volume::isGrowing)) {
+            return staying.stream()
+                    .flatMap(volume -> lowered(volume, wanted).stream())
+                    .findFirst();
+        }
+        String size = quantity(wanted);
+        return staying.stream()
                 .filter(volume -> volume.capacityBytes() < wanted)
                 .min(Comparator.comparing((Volume volume) -> !volume.isFilling())
                         .thenComparing(Volume::isMasters))
                 .map(volume -> new Growth(volume.claim(), size));
+    }
+
+    /// Takes back an expansion that is not finished and no longer wanted. Kubernetes accepts only a request above the
+    /// present capacity.
+    private static Optional<Growth> lowered(Volume volume, long wanted) {
+        long lowest = Math.max(wanted, volume.capacityBytes() + MIB);
+        return volume.hasOwnRequest() && lowest < volume.requestedBytes()
+                ? Optional.of(new Growth(volume.claim(), quantity(lowest)))
+                : Optional.empty();
+    }
+
+    public static String quantity(long bytes) {
+        return bytes % MIB == 0 ? bytes / MIB + "Mi" : String.valueOf(bytes);
     }
 
     private long wantedBytes() {
@@ -76,22 +104,61 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         return Math.max(bytes(spec.size()), Math.min(allowed, needed));
     }
 
-    /// Names the volumes that are nearly full, without figures that move.
-    public Optional<String> warning() {
-        return claims(Volume::isFilling).map(names -> FILLING_PERCENT + " % full or more: " + names);
+    /// Something to report about the volumes. The message has no figures that move.
+    public record Finding(Reason reason, String message) {}
+
+    /// What deserves a warning, the most urgent first.
+    public List<Finding> warnings() {
+        return Stream.of(terminating(), filling(), mismatch())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    public SetCondition condition(Instant now, long generation) {
+    private Optional<Finding> terminating() {
+        return claims(Volume::isTerminating)
+                .map(names -> new Finding(
+                        Reason.VOLUME_DELETING,
+                        "Being deleted: " + names + ". Each PVC goes when its pod ends, and the data node returns on"
+                                + " an empty volume. To keep the data, take a backup or set the PersistentVolume's"
+                                + " reclaim policy to Retain. Then delete one pod at a time"));
+    }
+
+    private Optional<Finding> filling() {
+        return claims(Volume::isFilling)
+                .map(names -> new Finding(Reason.DISK_FILLING, FILLING_PERCENT + " % full or more: " + names));
+    }
+
+    private Optional<Finding> growing() {
         long wanted = wantedBytes();
-        Optional<String> fault = warning()
-                .or(() -> claims(volume -> volume.isGrowing() || volume.capacityBytes() < wanted)
-                        .map(names -> "Yet to grow, one at a time: " + names));
-        Reason reason = warning().isPresent() ? Reason.DISK_FILLING : Reason.VOLUME_RESIZING;
+        return claims(volume -> volume.isGrowing() || volume.capacityBytes() < wanted)
+                .map(names -> new Finding(Reason.VOLUME_RESIZING, "Yet to grow, one at a time: " + names));
+    }
+
+    /// What the spec asks of existing volumes, and Kubernetes cannot do.
+    private Optional<Finding> mismatch() {
+        String storageClass = spec.storageClassName();
+        long wanted = wantedBytes();
+        String message = Stream.of(
+                        claims(volume -> storageClass != null && !storageClass.equals(volume.storageClass()))
+                                .map(names -> "spec.persistence.storageClassName is " + storageClass
+                                        + ", but these keep their class until they are replaced: " + names),
+                        claims(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
+                                .map(names -> "spec.persistence.size is " + spec.size()
+                                        + ", but these are larger and cannot shrink: " + names))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("; "));
+        return message.isEmpty() ? Optional.empty() : Optional.of(new Finding(Reason.VOLUME_MISMATCH, message));
+    }
+
+    /// A mismatch endangers nothing, so the condition reports it and stays true.
+    public SetCondition condition(Instant now, long generation) {
+        Optional<Finding> fault = terminating().or(this::filling).or(this::growing);
+        Optional<Finding> finding = fault.or(this::mismatch);
         return new SetCondition(
                 ConditionType.STORAGE_READY,
                 ConditionStatus.of(fault.isEmpty()),
-                fault.isEmpty() ? "VolumesHaveRoom" : reason.word(),
-                fault.orElse("No volume is known to be nearly full or too small"),
+                finding.map(found -> found.reason().word()).orElse("VolumesHaveRoom"),
+                finding.map(Finding::message).orElse("No volume is known to be nearly full or too small"),
                 now,
                 generation);
     }

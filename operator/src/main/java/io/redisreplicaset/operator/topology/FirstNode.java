@@ -23,12 +23,12 @@ final class FirstNode {
     }
 
     /// Those that can't run as they were specified, and the user has changed that since: they refused the
-    /// configuration, found no host or no image. They serve nobody, and make room for the next try. A set that has
-    /// begun mends its nodes by [RollingUpdate].
+    /// configuration, found no host or no image, or wait for a volume or a Secret. They serve nobody, and make room
+    /// for the next try. A set that has begun mends its nodes by [RollingUpdate].
     static List<Action> replacements(ClusterView view) {
         return view.observed().nodes().stream()
                 .filter(_ -> isNew(view) && view.record().attempt().isEmpty())
-                .filter(node -> node.trouble().isPresent() && !node.deleting())
+                .filter(node -> (node.trouble().isPresent() || node.address().isEmpty()) && !node.deleting())
                 .filter(node -> !node.revision().equals(view.intent().revision()))
                 .<Action>map(node ->
                         new Action.DeleteNode(node.name(), "it does not run, and the specification is another one now"))

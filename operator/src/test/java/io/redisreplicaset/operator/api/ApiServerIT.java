@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.redisreplicaset.operator.ApiServer;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.api.SpecReader.UnknownField;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A real API server takes the committed CRD, and says about every spec what [SpecRules] says.
 final class ApiServerIT {
@@ -91,6 +95,8 @@ final class ApiServerIT {
                     Resource<GenericKubernetesResource> before = resource("cache", c.from());
                     before.create();
                     try {
+                        before.subresource("status")
+                                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"epoch\": 1}}");
                         String refusal = refusal(resource("cache", c.to())::update);
                         if (c.field() == null) {
                             assertThat(refusal).isEmpty();
@@ -101,6 +107,35 @@ final class ApiServerIT {
                         before.delete();
                     }
                 }));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {persistence: {enabled: true, size: 1Gi}}                   | {}
+            {}                                                          | {persistence: {enabled: true, size: 1Gi}}
+            {auth: {secretRef: {name: typo}}}                           | {auth: {secretRef: {name: mine}}}
+            {auth: {secretRef: {name: typo}}}                           | {}
+            {hibernated: true, persistence: {enabled: true, size: 1Gi}} | {replicas: 1, persistence: {enabled: true, size: 1Gi}}
+            """)
+    void a_set_that_never_started_can_be_corrected(String from, String to) {
+        Resource<GenericKubernetesResource> before = resource("cache", SpecYaml.tree(from));
+        before.create();
+        try {
+            assertThat(refusal(resource("cache", SpecYaml.tree(to))::update)).isEmpty();
+        } finally {
+            before.delete();
+        }
+    }
+
+    @Test
+    void the_crd_of_backups_is_accepted_too() {
+        String text =
+                new CommittedFile(CrdDocument.PATH.replace("redisreplicasets.", "redisreplicasetbackups.")).text();
+        CustomResourceDefinition crd =
+                client().getKubernetesSerialization().unmarshal(text, CustomResourceDefinition.class);
+
+        assertThat(refusal(client().resource(crd).forceConflicts()::serverSideApply))
+                .isEmpty();
     }
 
     @Test

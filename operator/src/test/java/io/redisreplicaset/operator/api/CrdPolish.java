@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.redisreplicaset.datanode.config.Directives;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// What the generator leaves undone: it sorts the columns, writes bounds as `9.0`, knows no integer formats and no list
@@ -44,6 +46,7 @@ final class CrdPolish {
         ObjectNode properties = (ObjectNode) root.get("properties");
         schema((ObjectNode) properties.get("spec"), RedisReplicaSetSpec.class);
         describe((ObjectNode) properties.get("spec"), "What the user wants.");
+        anyScalar((ObjectNode) properties.at("/spec/properties/config/additionalProperties"));
         ownedKeys((ArrayNode) properties.at("/spec/x-kubernetes-validations"));
         schema((ObjectNode) properties.get("status"), RedisReplicaSetStatus.class);
         describe((ObjectNode) properties.get("status"), "What the operator knows and remembers.");
@@ -76,13 +79,24 @@ final class CrdPolish {
         columns.addAll(sorted);
     }
 
-    /// One rule a key: cheaper to judge than one over the whole map, and the refusal names the key.
+    /// A structural schema has no union with booleans, so the value has no type. Each bound applies to one type only.
+    private static void anyScalar(ObjectNode value) {
+        value.remove("type");
+        value.put("maxItems", 0)
+                .put("maxProperties", 0)
+                .put("pattern", ConfigKeys.VALUE_REGEX)
+                .put("x-kubernetes-preserve-unknown-fields", true);
+    }
+
+    /// One rule a key, because no rule can iterate over [ConfigKeys#MAP_CEL]. The refusal names the key.
     private static void ownedKeys(ArrayNode rules) {
-        for (String key : ConfigKeys.OWNED) {
+        Set<String> keys = new TreeSet<>(ConfigKeys.OWNED);
+        Directives.all().keySet().stream().filter(ConfigKeys::isOwned).forEach(keys::add);
+        for (String key : keys) {
             rules.addObject()
                     .put("fieldPath", ".config['" + key + "']")
                     .put("message", "belongs to the operator")
-                    .put("rule", "!has(self.config) || !('" + key + "' in self.config)");
+                    .put("rule", "!" + ConfigKeys.MAP_CEL + "[?'" + key + "'].hasValue()");
         }
     }
 

@@ -40,6 +40,8 @@ final class CrdReference {
         rules("", schema, page);
         page.append("- `spec.config` does not set what belongs to the operator: ")
                 .append(ConfigKeys.OWNED.stream().map(key -> "`" + key + "`").collect(Collectors.joining(", ")))
+                .append(", or a key that starts with ")
+                .append(ConfigKeys.PREFIXES.stream().map(key -> "`" + key + "`").collect(Collectors.joining(", ")))
                 .append(".\n");
         return page.toString();
     }
@@ -119,7 +121,7 @@ final class CrdReference {
 
     private static void rules(String path, JsonNode schema, StringBuilder page) {
         for (JsonNode rule : schema.path("x-kubernetes-validations")) {
-            String field = path + rule.path("fieldPath").asText();
+            String field = (path + rule.path("fieldPath").asText()).replaceFirst("^\\.", "");
             if (field.startsWith("spec.config[")) {
                 continue;
             }

@@ -43,8 +43,8 @@ final class ManifestTest {
 
     @Test
     void a_number_that_should_be_quoted_is_told() {
-        assertThat(refusal("spec: {config: {timeout: 10}}"))
-                .isEqualTo("spec.config.timeout: wanted a string (in quotes), got 10");
+        assertThat(refusal("spec: {config: {timeout: [10]}}"))
+                .isEqualTo("spec.config.timeout: wanted a string (in quotes), got [10]");
     }
 
     @Test

@@ -38,7 +38,8 @@ final class SchemaFields {
     }
 
     /// The keywords by which a value that was good then is refused now, or means something else.
-    static List<String> narrowed(JsonNode then, JsonNode now) {
+    static List<String> narrowed(JsonNode then, JsonNode today) {
+        JsonNode now = takesAnyType(today) && then.path("type").asText().equals("string") ? forStrings(today) : today;
         List<String> words = new ArrayList<>();
         FIXED.stream().filter(word -> !then.path(word).equals(now.path(word))).forEach(words::add);
         UPPER.stream().filter(word -> upper(now, word) < upper(then, word)).forEach(words::add);
@@ -50,6 +51,16 @@ final class SchemaFields {
             words.add("required");
         }
         return words;
+    }
+
+    private static boolean takesAnyType(JsonNode field) {
+        return !field.has("type")
+                && field.path("x-kubernetes-preserve-unknown-fields").asBoolean();
+    }
+
+    /// What a field without a type demands of a string.
+    private static JsonNode forStrings(JsonNode field) {
+        return field.<ObjectNode>deepCopy().put("type", "string").remove(List.of("maxItems", "maxProperties"));
     }
 
     private static double upper(JsonNode field, String word) {

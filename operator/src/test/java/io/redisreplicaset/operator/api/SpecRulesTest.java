@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SpecRulesTest {
     @TestFactory
@@ -64,6 +66,15 @@ final class SpecRulesTest {
                         "spec.persistence.size: wanted a size, for example 10Gi, got nothing",
                         "spec.config[port]: wanted a key that the operator does not own, got 'port'",
                         "spec.config[dir]: wanted a key that the operator does not own, got 'dir'");
+    }
+
+    /// The API server cannot iterate over `spec.config`, so only the operator refuses these.
+    @ParameterizedTest
+    @ValueSource(strings = {"PORT", "--port", "tls-of-tomorrow"})
+    void refuses_a_malformed_or_reserved_config_key(String key) {
+        assertThat(SpecRules.problems(SpecYaml.spec("config: {'" + key + "': 7000}"), null))
+                .extracting(Problem::field)
+                .containsExactly("spec.config[" + key + "]");
     }
 
     @Test

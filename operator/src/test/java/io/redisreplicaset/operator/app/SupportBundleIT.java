@@ -26,7 +26,8 @@ final class SupportBundleIT {
     @Test
     void it_has_the_backups_and_jobs_of_this_set_only(@TempDir Path folder) throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
-        client.resource("---\n{apiVersion: v1, kind: Namespace, metadata: {name: " + NAMESPACE + "}}").create();
+        client.resource("---\n{apiVersion: v1, kind: Namespace, metadata: {name: " + NAMESPACE + "}}")
+                .create();
         new OperatedSet(client, NAMESPACE).create("{}");
         createBackup("cache");
         createBackup("other");

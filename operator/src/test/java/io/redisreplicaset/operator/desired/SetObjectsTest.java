@@ -50,6 +50,9 @@ final class SetObjectsTest {
 
         assertThat(spec.getMaxUnavailable().getIntVal()).isEqualTo(1);
         assertThat(spec.getMinAvailable()).isNull();
+        assertThat(spec.getUnhealthyPodEvictionPolicy())
+                .as("pods that are not ready hold data too")
+                .isNull();
         assertThat(spec.getSelector().getMatchLabels()).containsExactly(entry("redisreplicaset.io/set", "cache"));
     }
 

@@ -15,12 +15,14 @@ final class RestartCommandTest {
             {replicas: 1}                                               | the data would be lost
             """)
     void a_request_that_would_only_wait_is_refused(String spec, String reason) {
-        assertThat(RestartCommand.obstacle(SpecYaml.set("cache", spec)).orElseThrow()).contains(reason);
+        assertThat(RestartCommand.obstacle(SpecYaml.set("cache", spec)).orElseThrow())
+                .contains(reason);
     }
 
     @Test
     void a_single_pod_with_a_volume_can_be_restarted() {
-        assertThat(RestartCommand.obstacle(SpecYaml.set("cache", "{replicas: 1, persistence: {enabled: true, size: 1Gi}}")))
+        assertThat(RestartCommand.obstacle(
+                        SpecYaml.set("cache", "{replicas: 1, persistence: {enabled: true, size: 1Gi}}")))
                 .isEmpty();
     }
 }

@@ -22,12 +22,26 @@ final class VolumePlanTest {
 
     private static VolumePlan.Volume volume(String claim, long requestedMib, long capacityMib) {
         return new VolumePlan.Volume(
-                claim, claim.equals("master"), requestedMib * MIB, capacityMib * MIB, DiskSpace.UNKNOWN);
+                claim,
+                claim.equals("master"),
+                requestedMib * MIB,
+                capacityMib * MIB,
+                DiskSpace.UNKNOWN,
+                "fast",
+                false,
+                true);
     }
 
     private static VolumePlan.Volume used(long claimMib, long fileSystemMib, int percent) {
         return new VolumePlan.Volume(
-                "used", true, claimMib * MIB, claimMib * MIB, new DiskSpace(fileSystemMib * MIB, percent));
+                "used",
+                true,
+                claimMib * MIB,
+                claimMib * MIB,
+                new DiskSpace(fileSystemMib * MIB, percent),
+                "fast",
+                false,
+                true);
     }
 
     @Test
@@ -71,6 +85,50 @@ final class VolumePlanTest {
     @Test
     void a_smaller_size_is_never_asked_for() {
         assertThat(plan("size: 1Mi", volume("b", 2, 2)).next()).isEmpty();
+    }
+
+    @Test
+    void an_unfinished_expansion_is_lowered_with_the_spec_as_far_as_kubernetes_allows() {
+        assertThat(plan("size: 20Mi", volume("b", 900, 10)).next()).contains(new VolumePlan.Growth("b", "20Mi"));
+        assertThat(plan("size: 10Mi", volume("b", 900, 10)).next()).contains(new VolumePlan.Growth("b", "11Mi"));
+        assertThat(plan("size: 10Mi", volume("b", 11, 10)).next()).isEmpty();
+        assertThat(plan(AUTO, volume("b", 150, 100)).next()).isEmpty();
+    }
+
+    @Test
+    void an_expansion_that_the_user_requested_on_the_pvc_is_left_alone() {
+        var byHand = new VolumePlan.Volume("b", false, 900 * MIB, 10 * MIB, DiskSpace.UNKNOWN, "fast", false, false);
+
+        assertThat(plan("size: 10Mi", byHand).next()).isEmpty();
+    }
+
+    @Test
+    void a_size_or_class_that_existing_volumes_cannot_take_is_reported() {
+        VolumePlan plan = plan("size: 1Mi, storageClassName: slow", volume("b", 2, 2));
+
+        assertThat(plan.warnings())
+                .singleElement()
+                .extracting(VolumePlan.Finding::message)
+                .isEqualTo("spec.persistence.storageClassName is slow, but these keep their class until they are"
+                        + " replaced: b; spec.persistence.size is 1Mi, but these are larger and cannot shrink: b");
+        assertThat(plan.condition(Instant.EPOCH, 1).reason()).isEqualTo("VolumeMismatch");
+        assertThat(plan.condition(Instant.EPOCH, 1).status()).isEqualTo(ConditionStatus.TRUE);
+    }
+
+    @Test
+    void a_volume_that_was_rounded_up_or_grew_automatically_is_no_mismatch() {
+        assertThat(plan("size: 1Mi", volume("b", 1, 4)).warnings()).isEmpty();
+        assertThat(plan(AUTO, volume("b", 150, 150)).warnings()).isEmpty();
+    }
+
+    @Test
+    void a_terminating_pvc_is_reported_and_holds_up_no_expansion() {
+        var terminating = new VolumePlan.Volume("a", false, MIB, MIB, DiskSpace.UNKNOWN, "fast", true, false);
+        VolumePlan plan = plan("size: 2Mi", terminating, volume("b", 1, 1));
+
+        assertThat(plan.condition(Instant.EPOCH, 1).reason()).isEqualTo("VolumeDeleting");
+        assertThat(plan.condition(Instant.EPOCH, 1).status()).isEqualTo(ConditionStatus.FALSE);
+        assertThat(plan.next()).contains(new VolumePlan.Growth("b", "2Mi"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +89,17 @@ final class FirstNodeTest {
         running.hasOwnConfig = true;
 
         assertThat(created(running)).containsExactly("cache-2");
+    }
+
+    /// Its pod mounts a Secret that does not exist, for example.
+    @Test
+    void a_node_without_an_address_is_replaced_when_the_specification_is_corrected() {
+        SetSketch set = SetSketch.justMade(3).with(1, node -> node.silent().address = Optional.empty());
+        assertThat(deleted(set)).isEmpty();
+
+        set.revision = "r2";
+
+        assertThat(deleted(set)).containsExactly("cache-1");
     }
 
     /// It asked for more memory than there is, or for an image that nobody has.

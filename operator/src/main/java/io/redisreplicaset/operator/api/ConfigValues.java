@@ -1,0 +1,63 @@
+package io.redisreplicaset.operator.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.RoundingMode;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Converts the values of `spec.config` to the text of redis.conf. A string that Redis understands is never changed.
+final class ConfigValues {
+    /// The directives that take numbers of bytes. A test compares them with the data node's table.
+    static final Set<String> SIZES = Set.of(
+            "active-defrag-ignore-bytes",
+            "auto-aof-rewrite-min-size",
+            "client-output-buffer-limit",
+            "client-query-buffer-limit",
+            "hll-sparse-max-bytes",
+            "loading-process-events-interval-bytes",
+            "maxmemory",
+            "maxmemory-clients",
+            "proto-max-bulk-len",
+            "repl-backlog-size",
+            "stream-node-max-bytes");
+
+    /// Redis reads these itself. Its `100m` is 100 million bytes, where Kubernetes would read a tenth of a byte.
+    private static final Pattern REDIS_SIZE = Pattern.compile("[0-9]+([kmg]?b?)", Pattern.CASE_INSENSITIVE);
+
+    /// A Kubernetes quantity without a sign or a suffix below one, as a whole word.
+    private static final Pattern QUANTITY =
+            Pattern.compile("(?<!\\S)([0-9]+(\\.[0-9]+)?)([KMGTPE]i|[kMGTPE]|[eE]\\+?[0-9]{1,2})(?!\\S)");
+
+    private ConfigValues() {}
+
+    /// Replaces each scalar by its text. Maps and lists stay, and the reader refuses them.
+    static void convert(ObjectNode config) {
+        config.properties().forEach(entry -> entry.setValue(converted(entry.getKey(), entry.getValue())));
+    }
+
+    private static JsonNode converted(String directive, JsonNode value) {
+        if (value.isBoolean()) {
+            return new TextNode(value.booleanValue() ? "yes" : "no");
+        }
+        if (value.isNumber() && Double.isFinite(value.doubleValue())) {
+            return new TextNode(value.decimalValue().stripTrailingZeros().toPlainString());
+        }
+        if (value.isTextual() && SIZES.contains(directive)) {
+            return new TextNode(QUANTITY.matcher(value.textValue()).replaceAll(word -> bytes(word.group())));
+        }
+        return value;
+    }
+
+    /// Rounds up, as Kubernetes does. Zero would mean "no limit".
+    private static String bytes(String quantity) {
+        return REDIS_SIZE.matcher(quantity).matches()
+                ? quantity
+                : new Quantity(quantity)
+                        .getNumericalAmount()
+                        .setScale(0, RoundingMode.CEILING)
+                        .toPlainString();
+    }
+}

@@ -1,0 +1,46 @@
+package io.redisreplicaset.operator.desired;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.redisreplicaset.operator.api.PersistenceSpec;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What the spec asked for when a PVC was created, as an annotation of that PVC.
+///
+/// The PVC's own fields do not say so: admission fills in the default class, and a policy may change class and size.
+public final class PvcRequest {
+    public static final String ANNOTATION = RedisReplicaSet.GROUP + "/created-for";
+
+    private PvcRequest() {}
+
+    /// The set's UID comes first, so that a PVC of an earlier or a copied set is not mistaken for one of this set.
+    public static String of(RedisReplicaSet set) {
+        PersistenceSpec spec = set.getSpec().persistence();
+        return set.getMetadata().getUid() + " " + (spec.enabled() ? bytes(spec.size()) : 0) + " "
+                + Objects.toString(spec.storageClassName(), "(default)");
+    }
+
+    /// Whether this very set created the PVC, and asks for another class or size now, or for no volumes.
+    public static boolean isOutdated(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        String uid = set.getMetadata().getUid();
+        String recorded = pvc.getMetadata().getAnnotations().get(ANNOTATION);
+        if (recorded != null) {
+            return recorded.startsWith(uid + " ") && !recorded.equals(of(set));
+        }
+        // PVCs of earlier releases lack the annotation. Their replacement has it, so a policy cannot cause a loop.
+        PersistenceSpec spec = set.getSpec().persistence();
+        boolean isAsWanted = spec.enabled()
+                && (spec.storageClassName() == null
+                        || spec.storageClassName().equals(pvc.getSpec().getStorageClassName()))
+                && bytes(spec.size())
+                        == bytes(pvc.getSpec().getResources().getRequests().get("storage"));
+        return SetIdentity.on(pvc).equals(Optional.of(uid)) && !isAsWanted;
+    }
+
+    private static long bytes(@Nullable Quantity size) {
+        return size == null ? 0 : size.getNumericalAmount().longValue();
+    }
+}

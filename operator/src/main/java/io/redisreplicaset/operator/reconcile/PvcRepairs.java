@@ -1,0 +1,74 @@
+package io.redisreplicaset.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.desired.NodeVolumes;
+import io.redisreplicaset.operator.desired.PvcName;
+import io.redisreplicaset.operator.desired.PvcRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// What must be done to PVCs so that Pending pods can start. Pure.
+///
+/// No repair deletes a PVC that has a volume.
+final class PvcRepairs {
+    private PvcRepairs() {}
+
+    sealed interface Repair {
+        /// A Pending pod mounts a PVC that does not exist, because it was deleted together with the previous pod.
+        record CreatePvc(PvcName name) implements Repair {}
+
+        /// The PVC never got a volume, and the spec asks for another class or size by now. Both are immutable there.
+        record DeletePvc(PersistentVolumeClaim pvc) implements Repair {}
+
+        /// The pod and its terminating PVC wait for each other: the kubelet mounts no such PVC, and Kubernetes keeps it
+        /// for a scheduled pod.
+        record DeletePod(Pod pod, String pvc) implements Repair {}
+    }
+
+    static List<Repair> of(RedisReplicaSet set, MemberPvcs pvcs, List<Pod> pods) {
+        List<Repair> repairs = new ArrayList<>();
+        pvcs.pvcs().stream()
+                .filter(pvc -> isUnprovisioned(set, pvc) && PvcRequest.isOutdated(set, pvc))
+                .forEach(pvc -> repairs.add(new Repair.DeletePvc(pvc)));
+        pods.stream()
+                .filter(PvcRepairs::isPending)
+                .forEach(pod -> NodeVolumes.mountedBy(pod)
+                        .flatMap(name -> PvcName.parse(pvcs.set(), name))
+                        .flatMap(name -> forPendingPod(set, pod, name, pvcs))
+                        .ifPresent(repairs::add));
+        return repairs;
+    }
+
+    private static Optional<Repair> forPendingPod(RedisReplicaSet set, Pod pod, PvcName name, MemberPvcs pvcs) {
+        Optional<PersistentVolumeClaim> pvc = pvcs.named(name.toString());
+        if (pvc.isEmpty()) {
+            boolean isWanted = set.getSpec().persistence().enabled()
+                    && name.ordinal() < set.getSpec().replicas();
+            return isWanted ? Optional.of(new Repair.CreatePvc(name)) : Optional.empty();
+        }
+        boolean holdsIt = pvc.get().isMarkedForDeletion() && pod.getSpec().getNodeName() != null;
+        return holdsIt ? Optional.of(new Repair.DeletePod(pod, name.toString())) : Optional.empty();
+    }
+
+    private static boolean isPending(Pod pod) {
+        return !pod.isMarkedForDeletion()
+                && pod.getStatus() != null
+                && "Pending".equals(pod.getStatus().getPhase());
+    }
+
+    /// A PVC that names a volume, a selector or another data source than the set's may be a restore under way.
+    private static boolean isUnprovisioned(RedisReplicaSet set, PersistentVolumeClaim pvc) {
+        var spec = pvc.getSpec();
+        boolean hasSource = spec.getDataSource() != null || spec.getDataSourceRef() != null;
+        return !pvc.isMarkedForDeletion()
+                && pvc.getStatus() != null
+                && "Pending".equals(pvc.getStatus().getPhase())
+                && Objects.toString(spec.getVolumeName(), "").isEmpty()
+                && spec.getSelector() == null
+                && (!hasSource || set.restoresVolumeSnapshot());
+    }
+}

@@ -1,0 +1,182 @@
+package io.redisreplicaset.operator.app;
+
+import static io.redisreplicaset.operator.app.OperatedSet.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.redisreplicaset.operator.ApiServer;
+import io.redisreplicaset.operator.api.ConditionStatus;
+import io.redisreplicaset.operator.api.ConditionType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A user corrects mistakes, against a real API server. The test stands in for the controllers of PVCs.
+final class CorrectionsIT {
+    @RegisterExtension
+    static final ApiServer SERVER = new ApiServer();
+
+    private final KubernetesClient client = SERVER.client();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void a_set_whose_pod_never_ran_follows_each_correction() throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "never-ran", folder)) {
+            here.kubelet().close();
+            here.set()
+                    .create("{replicas: 1, auth: {secretRef: {name: typo}},"
+                            + " persistence: {enabled: true, size: 100Gi, storageClassName: fats}}");
+            await().atMost(PATIENCE).until(() -> here.pods().size() == 1);
+
+            here.set().patch("{persistence: {size: 1Gi, storageClassName: fast}}");
+            finishDeletion(pvc(here));
+            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+                assertThat(pvc(here).require().getSpec().getStorageClassName()).isEqualTo("fast");
+                assertThat(request(here)).isEqualTo(new Quantity("1Gi"));
+            });
+
+            here.set().patch("{auth: null}");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(volumes(here)).contains("cache-auth").doesNotContain("typo"));
+
+            here.set().patch("{persistence: null}");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(volumes(here)).contains("cache-auth").doesNotContain("data-cache-0"));
+            finishDeletion(pvc(here));
+        }
+    }
+
+    @Test
+    void a_pvc_that_goes_only_after_the_new_pod_exists_is_created_again() throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "pvc-deleted", folder)) {
+            here.kubelet().close();
+            here.set().create("{replicas: 1, persistence: {enabled: true, size: 1Gi}}");
+            await().atMost(PATIENCE).until(() -> here.pods().size() == 1);
+            List<String> oldPods = here.podUids();
+
+            pvc(here).delete();
+            client.resource(here.pods().getFirst()).delete();
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(here.podUids()).hasSize(1).isNotEqualTo(oldPods));
+            finishDeletion(pvc(here));
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(pvc(here).get()).isNotNull().matches(pvc -> !pvc.isMarkedForDeletion());
+                assertThat(here.told("VolumeRecreated")).isNotEmpty();
+            });
+        }
+    }
+
+    @Test
+    void a_running_set_takes_a_size_back_and_is_restarted_with_its_data() throws IOException {
+        try (OperatedNamespace here = OperatedNamespace.open(client, "restarted", folder)) {
+            here.set().create("{replicas: 2, persistence: {enabled: true, size: 1Gi}}");
+            here.set().awaitRunning();
+            assertThat(here.ask(here.set().master(), "SET", "kept", "yes")).isEqualTo("OK");
+
+            takeBackARefusedExpansion(here);
+            configureWithoutQuotes(here);
+            restart(here);
+
+            assertThat(here.ask(here.set().master(), "GET", "kept")).isEqualTo("yes");
+        }
+    }
+
+    private void takeBackARefusedExpansion(OperatedNamespace here) {
+        pvc(here)
+                .editStatus(pvc -> pvc.edit()
+                        .withStatus(new PersistentVolumeClaimStatusBuilder()
+                                .withPhase("Bound")
+                                .addToCapacity("storage", new Quantity("1Gi"))
+                                .build())
+                        .build());
+        here.set().patch("{persistence: {size: 100Gi}}");
+        awaitStorage(here, ConditionStatus.FALSE);
+
+        here.set().patch("{persistence: {size: 1Gi}}");
+
+        awaitStorage(here, ConditionStatus.TRUE);
+        assertThat(request(here)).isEqualTo(new Quantity("1Gi"));
+    }
+
+    private static void configureWithoutQuotes(OperatedNamespace here) {
+        here.set().patch("{config: {timeout: 300, lazyfree-lazy-expire: true, maxmemory: 20Mi}}");
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            String master = here.set().master();
+            assertThat(here.ask(master, "CONFIG", "GET", "timeout")).contains("300");
+            assertThat(here.ask(master, "CONFIG", "GET", "lazyfree-lazy-expire"))
+                    .contains("yes");
+            assertThat(here.ask(master, "CONFIG", "GET", "maxmemory")).contains("20971520");
+        });
+    }
+
+    private void restart(OperatedNamespace here) throws IOException {
+        List<String> oldPods = here.podUids();
+
+        Kubectl.Result result = kubectl(here.set().namespace()).run("restart", "cache", "--timeout", "180");
+
+        assertThat(result.printed()).contains("cache is restarted");
+        List<String> newPods = here.podUids();
+        assertThat(newPods).hasSize(2).doesNotContainAnyElementsOf(oldPods);
+
+        // The label shows that the operator has seen the pods since the annotation was removed.
+        here.set().annotate("restart", null);
+        here.set().patch("{podLabels: {seen: since}}");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(here.pods())
+                        .allSatisfy(
+                                pod -> assertThat(pod.getMetadata().getLabels()).containsKey("seen")));
+        here.set().awaitRunning();
+        assertThat(here.podUids()).isEqualTo(newPods);
+    }
+
+    private Kubectl kubectl(String namespace) throws IOException {
+        return Kubectl.of(client.getConfiguration(), namespace, folder);
+    }
+
+    private static void awaitStorage(OperatedNamespace here, ConditionStatus status) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(here.set().status().conditions())
+                        .anyMatch(condition ->
+                                condition.type() == ConditionType.STORAGE_READY && condition.status() == status));
+    }
+
+    /// Removes the finalizer, as Kubernetes does once no scheduled pod uses the PVC.
+    private static void finishDeletion(Resource<PersistentVolumeClaim> pvc) {
+        await().atMost(PATIENCE).until(() -> pvc.require().isMarkedForDeletion());
+        pvc.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    }
+
+    private String volumes(OperatedNamespace here) {
+        return client.getKubernetesSerialization()
+                .asJson(here.pods().stream()
+                        .map(pod -> pod.getSpec().getVolumes())
+                        .toList());
+    }
+
+    private @Nullable Quantity request(OperatedNamespace here) {
+        return pvc(here).require().getSpec().getResources().getRequests().get("storage");
+    }
+
+    private Resource<PersistentVolumeClaim> pvc(OperatedNamespace here) {
+        return client.persistentVolumeClaims()
+                .inNamespace(here.set().namespace())
+                .withName("data-cache-0");
+    }
+}
