@@ -1,8 +1,9 @@
 // Draws the frames that /events sends: PageServer.Frame. All text goes in as text, never as markup.
 
-const CARD = {width: 236, height: 108, buttons: 32, gapX: 28, gapY: 40};
+const CARD = {width: 236, minHeight: 138, buttons: 32, gapX: 28, gapY: 40};
 const CLIENTS = {height: 28, gap: 24};
 const RETRY_MILLIS = 3000;
+const MEMORY_PERCENT = {warn: 80, bad: 95};
 
 const BUTTONS = {
   'kill': ['Kill', 'kill -9. The node is started again, as a kubelet would.'],
@@ -93,33 +94,45 @@ function drawTree(set, hasControls) {
   topName = set.clientsReach || topName;
   const top = set.nodes.find(node => node.name === topName) ?? set.nodes[0];
   const {places, columns} = layOut(set.nodes, top);
-  const height = CARD.height + (hasControls ? CARD.buttons : 0);
+  const minHeight = CARD.minHeight + (hasControls ? CARD.buttons : 0);
   const middle = name => places.get(name).column * (CARD.width + CARD.gapX) + CARD.width / 2;
-  const upper = name => CLIENTS.height + CLIENTS.gap + places.get(name).row * (height + CARD.gapY);
 
   keep(cards, byId('tree'), [...places.keys()], () => byId('node').content.firstElementChild.cloneNode(true));
   for (const node of set.nodes) {
     const card = cards.get(node.name);
-    setPixels(card, {left: middle(node.name) - CARD.width / 2, top: upper(node.name), width: CARD.width, height});
+    setPixels(card, {left: middle(node.name) - CARD.width / 2, width: CARD.width, minHeight});
     drawNode(card, node);
     card.classList.toggle('top', node === top);
   }
+  const tops = rowTops(places);
+  const upper = name => tops[places.get(name).row];
+  const lower = name => upper(name) + cards.get(name).offsetHeight;
+  set.nodes.forEach(({name}) => setPixels(cards.get(name), {top: upper(name)}));
   const lines = new Map(set.nodes.filter(node => places.has(node.said?.upstream)).map(({name, said}) => [name, {
     tone: LINK_TONES[said.link] ?? 'bad',
-    ends: [middle(said.upstream), upper(said.upstream) + height, middle(name), upper(name)],
+    ends: [middle(said.upstream), lower(said.upstream), middle(name), upper(name)],
   }]));
   byId('clients').hidden = !top;
   if (top) {
     const x = middle(top.name);
     setPixels(byId('clients'), {left: x});
-    say(byId('clients'), `clients at ${set.entrance}${set.clientsReach ? '' : ' wait for a master'}`);
+    say(byId('clients'), `clients at ${set.entrance}${set.clientsReach ? '' : ' reach no master'}`);
     lines.set('', {tone: set.clientsReach && top.said ? 'good' : 'bad', ends: [x, CLIENTS.height, x, upper(top.name)]});
   }
   drawLinks(lines);
   setPixels(byId('tree'), {
     width: Math.max(0, columns * (CARD.width + CARD.gapX) - CARD.gapX),
-    height: Math.max(0, ...set.nodes.map(node => upper(node.name) + height + 8)),
+    height: Math.max(0, ...set.nodes.map(node => lower(node.name) + 8)),
   });
+}
+
+// A card is as tall as its text, and a row as its tallest card.
+function rowTops(places) {
+  const heights = [];
+  places.forEach(({row}, name) => heights[row] = Math.max(heights[row] ?? 0, cards.get(name).offsetHeight));
+  const tops = [CLIENTS.height + CLIENTS.gap];
+  heights.forEach((height, row) => tops.push(tops[row] + height + CARD.gapY));
+  return tops;
 }
 
 function setPixels(target, lengths) {
@@ -135,22 +148,34 @@ function drawLinks(lines) {
   }
 }
 
-function drawNode(card, {name, ready, said, silence, panel}) {
+function drawNode(card, {name, ready, said, silence, kubernetesNode, zone, panel}) {
   const part = selector => card.querySelector(selector);
   const isHeard = said && !panel.fault;
   card.dataset.name = name;
   card.className = `node ${isHeard ? ROLE_TONES[said.role] ?? 'warn' : 'bad silent'}`;
   say(part('h3'), name);
   say(part('.role'), panel.fault || (said?.role ?? 'no answer'));
+  say(part('.placement'), [kubernetesNode, zone].filter(Boolean).join(' · '));
   if (isHeard) {
+    drawMemory(part('.memory'), said.memory);
     const follows = said.role === 'replica';
     say(part('.offset'), count(said.offset));
     say(part('.second-name'), follows ? 'lag' : 'writes');
     say(part('.second'), !follows ? said.writes : said.lagBytes === null ? '–' : size(said.lagBytes));
   }
   say(part('.note'), isHeard ? describe(said) + (ready ? '' : ', not ready') : panel.sentence || silence);
-  part('.note').title = part('.note').textContent;
   fill(part('.buttons'), panel.buttons, words => words.map(word => button(name, word)));
+}
+
+function drawMemory(part, memory) {
+  part.hidden = !memory;
+  if (memory) {
+    const percent = 100 * memory.usedBytes / memory.maxBytes;
+    part.className = `memory ${percent >= MEMORY_PERCENT.bad ? 'bad' : percent >= MEMORY_PERCENT.warn ? 'warn' : 'calm'}`;
+    part.title = `used_memory is ${Math.round(percent)} % of maxmemory`;
+    say(part.querySelector('.amount'), `${size(memory.usedBytes)} of ${size(memory.maxBytes)}`);
+    part.querySelector('.gauge div').style.width = `${percent}%`;
+  }
 }
 
 function describe({role, epoch, upstream, link}) {
@@ -225,7 +250,6 @@ function draw({sets, set, controls, stages}) {
   say(byId('phase'), set.phase);
   byId('phase').className = `pill ${phaseTone(set.phase)}`;
   say(byId('phase-reason'), set.phaseReason);
-  byId('phase-reason').title = set.phaseReason;
   say(byId('facts'), `epoch ${set.epoch} · ${set.durability} · ${set.topology}`);
   byId('hint').hidden = !controls;
   say(byId('load'), `while sleep 0.1; do redis-cli -p ${set.entrance.replace('port ', '')} incr counter; done`);

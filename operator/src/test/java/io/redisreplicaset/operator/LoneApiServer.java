@@ -83,7 +83,9 @@ public final class LoneApiServer implements AutoCloseable {
     /// Starts one, or says why there is none. The variable `RRS_API_SERVER` names another release's kube-apiserver.
     public static Optional<LoneApiServer> start() throws IOException {
         Optional<Path> etcd = onPath("etcd");
-        Path apiServer = Optional.ofNullable(System.getenv("RRS_API_SERVER")).map(Path::of).orElse(program("kube-apiserver"));
+        Path apiServer = Optional.ofNullable(System.getenv("RRS_API_SERVER"))
+                .map(Path::of)
+                .orElse(program("kube-apiserver"));
         if (etcd.isEmpty() || !Files.isExecutable(apiServer)) {
             System.out.println("SKIPPED: no etcd on the PATH, or no kube-apiserver under " + clusterHome()
                     + " (make cluster builds it): nothing is tried on a real API server");

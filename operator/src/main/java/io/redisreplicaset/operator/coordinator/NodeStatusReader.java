@@ -78,7 +78,8 @@ final class NodeStatusReader {
                         map.text("tlsCertificate", ""),
                         map.has("tlsAuthorities") ? map.texts("tlsAuthorities") : List.of()),
                 SourceReportReader.read(map),
-                timing(map));
+                timing(map),
+                new NodeStatus.Memory(map.whole("usedMemory", 0), map.whole("maxMemory", 0)));
     }
 
     private static NodeStatus.Timing timing(StatusMap map) throws StatusMap.MissingField {

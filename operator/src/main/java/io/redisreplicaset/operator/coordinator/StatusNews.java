@@ -51,6 +51,7 @@ final class StatusNews {
                 peers,
                 status.certificates(),
                 status.source(),
-                NodeStatus.Timing.NONE);
+                NodeStatus.Timing.NONE,
+                NodeStatus.Memory.UNKNOWN);
     }
 }

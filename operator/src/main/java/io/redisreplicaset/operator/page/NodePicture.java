@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.page;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.topology.ClusterView;
 import io.redisreplicaset.operator.topology.Fact;
+import io.redisreplicaset.operator.topology.Hosts;
 import io.redisreplicaset.operator.topology.NodeStatus;
 import io.redisreplicaset.operator.topology.ObservedNode;
 import io.redisreplicaset.operator.topology.Trouble;
@@ -14,10 +15,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param said its last answer; null where it gives none
 /// @param silence why it gives none
-record NodePicture(String name, boolean ready, @Nullable Said said, String silence, Controls.Panel panel) {
+/// @param kubernetesNode empty if its pod is not scheduled, or it has none
+/// @param zone empty if unknown
+record NodePicture(
+        String name,
+        boolean ready,
+        @Nullable Said said,
+        String silence,
+        String kubernetesNode,
+        String zone,
+        Controls.Panel panel) {
     /// @param upstream the name of the node that it follows, or empty
     /// @param lagBytes null where that is not known, or it follows nobody
     /// @param writes `open`, `held` or `closed`
+    /// @param memory null if the data node does not report it
     record Said(
             String role,
             long epoch,
@@ -25,18 +36,26 @@ record NodePicture(String name, boolean ready, @Nullable Said said, String silen
             String link,
             long offset,
             @Nullable Long lagBytes,
-            String writes) {}
+            String writes,
+            NodeStatus.@Nullable Memory memory) {}
 
     static NodePicture of(ClusterView view, ObservedNode node, LagGauge lag, Controls.Panel panel) {
+        Hosts hosts = view.observed().hosts();
+        String kubernetesNode = hosts.names().getOrDefault(node.name(), "");
+        // The last zone is remembered for a pod that is not scheduled, and may not be its next one.
+        String zone = kubernetesNode.isEmpty() ? "" : hosts.zones().getOrDefault(node.name(), "");
         return switch (node.status()) {
             case Fact.Known<NodeStatus>(NodeStatus status, Instant at) ->
-                new NodePicture(node.name(), node.isReady(), said(view, status, at, lag), "", panel);
+                new NodePicture(
+                        node.name(), node.isReady(), said(view, status, at, lag), "", kubernetesNode, zone, panel);
             case Fact.Unknown<NodeStatus>(String why, Instant _) ->
                 new NodePicture(
                         node.name(),
                         node.isReady(),
                         null,
                         node.trouble().map(Trouble::sentence).orElse(why),
+                        kubernetesNode,
+                        zone,
                         panel);
         };
     }
@@ -51,7 +70,8 @@ record NodePicture(String name, boolean ready, @Nullable Said said, String silen
                 status.link().status().word(),
                 status.history().offset(),
                 follows ? lag.bytesBehind(status.position(), at).orElse(null) : null,
-                writes(status.writes()));
+                writes(status.writes()),
+                status.memory().equals(NodeStatus.Memory.UNKNOWN) ? null : status.memory());
     }
 
     private static String writes(NodeStatus.Writes writes) {

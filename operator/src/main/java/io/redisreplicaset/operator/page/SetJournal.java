@@ -13,7 +13,9 @@ import java.util.List;
 public final class SetJournal {
     static final int MOST_EVENTS = 30;
     static final int MOST_FAILOVERS = 10;
-    static final int MAX_MESSAGE_CHARS = 300;
+
+    /// As long as the message of a Kubernetes Event.
+    static final int MAX_MESSAGE_CHARS = 1_024;
 
     record Entry(Instant at, Reason reason, String message) {}
 

@@ -27,14 +27,16 @@ final class SetHosts {
 
     Hosts under(List<Pod> pods) {
         Map<String, String> leaving = new HashMap<>();
+        Map<String, String> names = new HashMap<>();
         for (Pod pod : pods) {
             String node = pod.getMetadata().getName();
-            Optional<Host> host =
-                    Optional.ofNullable(pod.getSpec().getNodeName()).flatMap(hostNamed);
+            Optional<String> scheduledOn = Optional.ofNullable(pod.getSpec().getNodeName());
+            scheduledOn.ifPresent(name -> names.put(node, name));
+            Optional<Host> host = scheduledOn.flatMap(hostNamed);
             zoneOf(pod, host).ifPresent(zone -> zones.put(node, zone));
             host.flatMap(known -> known.whyLeaving(pod.getSpec().getTolerations()))
                     .ifPresent(why -> leaving.put(node, why));
         }
-        return new Hosts(zones, leaving);
+        return new Hosts(zones, leaving, names);
     }
 }

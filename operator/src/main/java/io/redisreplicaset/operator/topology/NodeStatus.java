@@ -27,7 +27,14 @@ public record NodeStatus(
         List<PeerReport> peers,
         Certificates certificates,
         SourceReport source,
-        Timing timing) {
+        Timing timing,
+        Memory memory) {
+    /// `used_memory` and the `maxmemory` in force, in bytes. They are only displayed.
+    public record Memory(long usedBytes, long maxBytes) {
+        /// Earlier releases do not report them.
+        public static final Memory UNKNOWN = new Memory(0, 0);
+    }
+
     /// The highest epoch that it promised, and to whom.
     public record Promise(long epoch, String to) {}
 

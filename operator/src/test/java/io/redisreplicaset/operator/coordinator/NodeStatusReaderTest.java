@@ -65,7 +65,8 @@ final class NodeStatusReaderTest {
                                 new PeerReport("cache-2", "10.0.0.3:6379", "", false, -1, 0)),
                         NodeStatus.Certificates.NONE,
                         SourceReport.NONE,
-                        new NodeStatus.Timing(4, 12, -1))));
+                        new NodeStatus.Timing(4, 12, -1),
+                        NodeStatus.Memory.UNKNOWN)));
     }
 
     @Test
@@ -141,7 +142,8 @@ final class NodeStatusReaderTest {
                         List.of(),
                         NodeStatus.Certificates.NONE,
                         SourceReport.NONE,
-                        NodeStatus.Timing.NONE));
+                        NodeStatus.Timing.NONE,
+                        NodeStatus.Memory.UNKNOWN));
     }
 
     static List<String> fieldsThatMatter() {

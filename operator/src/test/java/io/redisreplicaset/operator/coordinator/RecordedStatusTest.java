@@ -45,6 +45,14 @@ final class RecordedStatusTest {
     }
 
     @Test
+    void the_memory_use_is_read() throws IOException {
+        assertThat(NodeStatusReader.read(NodeTalk.reply(recorded("0.3")), "2f6c0f3e", "cache-1"))
+                .isInstanceOfSatisfying(
+                        Reading.Understood.class,
+                        read -> assertThat(read.status().memory()).isEqualTo(new NodeStatus.Memory(1000, 10 << 20)));
+    }
+
+    @Test
     void the_space_on_the_disk_is_read() throws IOException {
         assertThat(NodeStatusReader.read(NodeTalk.reply(recorded("0.2")), "2f6c0f3e", "cache-1"))
                 .isInstanceOfSatisfying(

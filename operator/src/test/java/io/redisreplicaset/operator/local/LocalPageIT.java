@@ -50,7 +50,7 @@ final class LocalPageIT {
     void each_button_brings_a_failover_that_the_page_explains() throws IOException {
         set.awaitWhole(3);
         browser.open(address());
-        browser.awaitText(card(set.master()), "master", "open");
+        browser.awaitText(card(set.master()), "master", "open", "memory", "B of ");
         assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "hello")).isEqualTo("OK");
 
         freezeTheMaster();

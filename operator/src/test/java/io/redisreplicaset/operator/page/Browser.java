@@ -118,6 +118,17 @@ public final class Browser implements AutoCloseable {
                 .asText();
     }
 
+    /// The text of each element that the selector finds and whose content does not fit into its box.
+    public List<String> clipped(String selector) throws IOException {
+        String script = "return [...document.querySelectorAll(arguments[0])]"
+                + ".filter(each => each.scrollWidth > each.clientWidth || each.scrollHeight > each.clientHeight)"
+                + ".map(each => each.innerText)";
+        return call("POST", "/execute/sync", Map.of("script", script, "args", List.of(selector)))
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
     public void awaitText(String selector, String... parts) {
         await(selector)
                 .atMost(PATIENCE)

@@ -74,7 +74,7 @@ final class PageServerIT {
     @Test
     void only_the_latest_events_are_kept_and_none_is_long() throws IOException {
         for (int count = 1; count <= 100; count++) {
-            journal.add(Action.emit(Reason.NODE_FAILED, count + "\n".repeat(1_000)), Instant.EPOCH);
+            journal.add(Action.emit(Reason.NODE_FAILED, count + "\n".repeat(2_000)), Instant.EPOCH);
         }
 
         List<String> messages = visit.frame("").at("/set/events").findValuesAsText("message");

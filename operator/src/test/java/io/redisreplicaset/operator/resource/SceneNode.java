@@ -245,7 +245,8 @@ public final class SceneNode {
                 peers(),
                 NodeStatus.Certificates.NONE,
                 SourceReport.NONE,
-                NodeStatus.Timing.NONE);
+                NodeStatus.Timing.NONE,
+                NodeStatus.Memory.UNKNOWN);
     }
 
     private List<PeerReport> peers() {

@@ -46,7 +46,8 @@ final class NodeStatusOf {
                 status.peers().stream().map(NodeStatusOf::peer).toList(),
                 NodeStatus.Certificates.NONE,
                 SourceReport.NONE,
-                new NodeStatus.Timing(heard.epoch(), heard.agoMillis(), -1));
+                new NodeStatus.Timing(heard.epoch(), heard.agoMillis(), -1),
+                NodeStatus.Memory.UNKNOWN);
         return sim.mutation().told(told, sim.intent());
     }
 

@@ -264,6 +264,7 @@ enum Wrong implements Mutation {
                 told.peers(),
                 NodeStatus.Certificates.NONE,
                 SourceReport.NONE,
-                told.timing());
+                told.timing(),
+                told.memory());
     }
 }

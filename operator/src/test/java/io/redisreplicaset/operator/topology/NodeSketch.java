@@ -49,6 +49,7 @@ public final class NodeSketch {
     public String diskError = "";
     public List<PeerReport> peers = new ArrayList<>();
     public NodeStatus.Timing timing = NodeStatus.Timing.NONE;
+    public NodeStatus.Memory memory = NodeStatus.Memory.UNKNOWN;
 
     NodeSketch(int ordinal) {
         name = SetSketch.name(ordinal);
@@ -208,7 +209,8 @@ public final class NodeSketch {
                 peers,
                 NodeStatus.Certificates.NONE,
                 SourceReport.NONE,
-                timing);
+                timing,
+                memory);
     }
 
     ObservedNode observed() {

@@ -78,6 +78,8 @@ final class MemberStatus {
         fields.whole("heardMasterEpoch", timing.heardMaster().epoch());
         fields.whole("heardMasterMs", timing.heardMaster().agoMillis());
         fields.whole("servingMs", timing.servingMillis());
+        fields.whole("usedMemory", core.memoryUse().usedBytes());
+        fields.whole("maxMemory", core.memoryUse().maxBytes());
         certificates(fields, core.certificates());
         replicas(fields.field("replicas"), replication);
         peers(fields.field("peers"), status.peers());

@@ -3,6 +3,7 @@ package io.redisreplicaset.datanode.engine.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.redisreplicaset.datanode.command.Release;
+import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.replication.MemberReplication.AttachedReplica;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
@@ -29,7 +30,10 @@ final class MemberStatusTest {
 
     @Test
     void says_what_is_recorded_for_this_release() throws IOException {
-        String said = status().replace(bulk(Release.ours()), bulk(RELEASE));
+        EngineCore core = new EngineUnderTest("maxmemory 10mb").core;
+        String said = status(core)
+                .replace(bulk(Release.ours()), bulk(RELEASE))
+                .replace("usedMemory\n:" + core.memoryUse().usedBytes() + "\n", "usedMemory\n:1000\n");
 
         assertThat(said)
                 .as("what a node says now; record it in src/test/resources/resp/status-%s.txt", RELEASE)
@@ -37,7 +41,7 @@ final class MemberStatusTest {
     }
 
     /// As on the wire, but for the carriage returns.
-    private static String status() {
+    private static String status(EngineCore core) {
         RespWriter reply = new RespWriter();
         FakeReplication replication = new FakeReplication();
         replication.link = new LinkReport("up", -1, "");
@@ -46,7 +50,7 @@ final class MemberStatusTest {
                 reply,
                 MEMBER,
                 new MemberStatus.Timing(new HeardMaster(3, 12), -1),
-                new EngineUnderTest().core,
+                core,
                 replication,
                 new DiskReport(true, "", false, false, 100, new MetaStore.Space(1000, 145)),
                 Optional.empty());

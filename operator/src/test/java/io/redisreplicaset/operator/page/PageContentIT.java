@@ -1,0 +1,72 @@
+package io.redisreplicaset.operator.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.redisreplicaset.operator.CommittedFile;
+import io.redisreplicaset.operator.api.Phase;
+import io.redisreplicaset.operator.api.Reason;
+import io.redisreplicaset.operator.api.RedisReplicaSet;
+import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.topology.Action;
+import io.redisreplicaset.operator.topology.Hosts;
+import io.redisreplicaset.operator.topology.NodeStatus;
+import io.redisreplicaset.operator.topology.SetSketch;
+import io.redisreplicaset.operator.topology.Trouble;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The page of a set in trouble, in a real browser. The screenshot goes to `target/page-content.png`.
+final class PageContentIT {
+    private static final String REASON = "cache-2 finds no host: 0/3 nodes are available: 1 Insufficient memory,"
+            + " 2 node(s) had untolerated taint {dedicated: <b>batch</b>}. preemption: 0/3 nodes are available:"
+            + " 1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling.";
+
+    @Test
+    void it_shows_memory_placement_and_whole_reasons(@TempDir Path folder) throws IOException {
+        Browser.assumeInstalled();
+        try (PageServer server = new PageServer(0, () -> Instant.EPOCH);
+                Browser browser = Browser.start(folder, 1280, 900)) {
+            server.show(new Showcase(() -> List.of(set()), Optional.empty()));
+            browser.open(server.address());
+
+            browser.awaitText(".node[data-name=cache-2] .note", REASON);
+            browser.screenshot(CommittedFile.repository().resolve("operator/target/page-content.png"));
+            assertThat(browser.text("#phase-reason")).isEqualTo(REASON);
+            assertThat(browser.clipped("#phase-reason, .node, .note, .placement, #scroller"))
+                    .isEmpty();
+            assertThat(browser.text("#events p")).isEqualTo(REASON + " " + REASON);
+            assertThat(browser.text(".node[data-name=cache-0] .memory.bad")).contains("250.0 MiB of 256.0 MiB");
+            assertThat(browser.text(".node[data-name=cache-1] .memory"))
+                    .as("of an earlier release")
+                    .isEmpty();
+            assertThat(browser.text(".placement").lines())
+                    .containsExactly("ip-10-0-12-34.eu-central-1.compute.internal · eu-central-1a", "worker-2");
+            assertThat(browser.errors()).isEmpty();
+        }
+    }
+
+    private static ShownSet set() {
+        RedisReplicaSet resource = SpecYaml.set("cache", "{}");
+        resource.setStatus(resource.getStatus().toBuilder()
+                .phase(Phase.DEGRADED)
+                .phaseReason(REASON)
+                .build());
+        SetSketch sketch = SetSketch.running(3)
+                .with(0, node -> node.memory = new NodeStatus.Memory(250 << 20, 256 << 20))
+                .with(2, node -> node.silent())
+                .with(2, node -> node.trouble = Optional.of(new Trouble(REASON, false)));
+        sketch.hosts = new Hosts(
+                Map.of("cache-0", "eu-central-1a", "cache-2", "the-zone-of-its-last-pod"),
+                Map.of(),
+                Map.of("cache-0", "ip-10-0-12-34.eu-central-1.compute.internal", "cache-1", "worker-2"));
+        SetJournal journal = new SetJournal();
+        journal.add(Action.emit(Reason.NODE_FAILED, REASON + " " + REASON), Instant.EPOCH);
+        return new ShownSet("shop/cache", "Service cache", resource, () -> Optional.of(sketch.view()), journal);
+    }
+}
