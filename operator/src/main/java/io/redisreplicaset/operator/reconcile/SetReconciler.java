@@ -312,7 +312,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             // No pod is made before its account, nor behind somebody else's Service.
             chores.children().runNow(set, () -> here.children().apply(set));
         }
-        obstacles.source("reading Secrets").record(watched.secrets().refresh(set));
+        watched.secrets().refresh(set);
+        obstacles.source("reading Secrets").record(watched.secrets().problems());
         watched.secrets().announce(here.children().outsideAddress(set));
         watched.runtime().tls().refresh(set);
         RedisReplicaSet stored = watched.runtime().stored();

@@ -58,6 +58,7 @@ final class SetSecrets implements ProfileStore {
     private Optional<String> authorities = Optional.empty();
     private Optional<OutsideAddress> outside = Optional.empty();
     private Instant rereadAt = Instant.MIN;
+    private List<String> problems = List.of();
 
     /// Why the last reading broke off. The wish may then be older than the profile, and is not acted on.
     private @Nullable String whyUnread;
@@ -129,7 +130,13 @@ final class SetSecrets implements ProfileStore {
             amiss = List.of(whyUnread);
         }
         rereadAt = clock.instant().plus(amiss.isEmpty() ? REREAD_AFTER : REREAD_LACKING_AFTER);
+        problems = amiss;
         return amiss;
+    }
+
+    /// What the last [#refresh] that read the Secrets returned.
+    List<String> problems() {
+        return problems;
     }
 
     private List<String> readAll() {
