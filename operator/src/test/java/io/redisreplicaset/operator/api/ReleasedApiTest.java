@@ -4,6 +4,7 @@ import static io.redisreplicaset.operator.api.SpecYaml.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.Recording;
@@ -42,7 +43,7 @@ final class ReleasedApiTest {
             for (String line : release.lines(FIELDS)) {
                 String[] field = line.split("\t", 2);
                 JsonNode now = Objects.requireNonNull(today.get(field[0]), field[0] + " is gone");
-                assertThat(SchemaFields.narrowed(tree(field[1]), now))
+                assertThat(SchemaFields.narrowed(tree(field[1]), asUsersWriteIt(field[0], now)))
                         .as("%s was %s, and is %s", field[0], field[1], now)
                         .isEmpty();
             }
@@ -62,6 +63,12 @@ final class ReleasedApiTest {
                 assertThat(revision(then[1])).as("the revision of %s", then[1]).isEqualTo(then[0]);
             }
         });
+    }
+
+    /// The default of `status` as a whole changes the meaning of no manifest: the API server drops a status that a user
+    /// sends with the object.
+    private static JsonNode asUsersWriteIt(String path, JsonNode field) {
+        return path.matches("[^.]+\\.status") ? field.<ObjectNode>deepCopy().without("default") : field;
     }
 
     @ParameterizedTest
