@@ -222,17 +222,19 @@ final class NodeClaims {
         return VolumePlan.bytes(amounts.get(STORAGE));
     }
 
-    void grow(RedisReplicaSet set, VolumePlan.Growth growth) {
+    /// @return the API server's refusal, if any
+    List<String> grow(RedisReplicaSet set, VolumePlan.Growth growth) {
         String bytes = String.valueOf(VolumePlan.bytes(new Quantity(growth.size())));
         Map<String, Object> patch = Map.of(
                 "metadata", Map.of("annotations", Map.of(RESIZED_TO, bytes)),
                 "spec", Map.of("resources", Map.of("requests", Map.of(STORAGE, growth.size()))));
         Optional<PersistentVolumeClaim> claim = sources.claims.get(
                 new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
-        Consumer<String> tell = why -> events.tell(SetReference.of(set), Reason.RECONCILE_FAILED, why);
-        if (claim.isPresent() && change(claim.get(), patch, tell)) {
+        List<String> refusals = new ArrayList<>();
+        if (claim.isPresent() && change(claim.get(), patch, refusals::add)) {
             events.tell(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " grows to " + growth.size());
         }
+        return refusals;
     }
 
     /// @return whether the claim was changed

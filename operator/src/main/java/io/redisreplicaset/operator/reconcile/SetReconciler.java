@@ -279,7 +279,10 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 .obstacles()
                 .source("removing finished commands")
                 .end(watched.commands().takeRefusals());
-        watched.runtime().volumes().grow(set);
+        watched.runtime()
+                .obstacles()
+                .source("expanding a PVC")
+                .end(watched.runtime().volumes().grow(set));
         watched.snapshots().tend(set, watched.coordinator().glance());
         if (set.getSpec().hibernated()) {
             here.cluster().slices().forgetGoneMaster(set, here.cluster().pods().of(set));

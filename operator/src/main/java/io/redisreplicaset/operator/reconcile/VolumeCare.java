@@ -78,12 +78,15 @@ final class VolumeCare {
         cluster.events().tell(SetReference.of(set), reason, message);
     }
 
-    void grow(RedisReplicaSet set) {
+    /// @return the API server's refusal, if any
+    List<String> grow(RedisReplicaSet set) {
         List<VolumePlan.Finding> warnings = plan.map(VolumePlan::warnings).orElse(List.of());
         warnings.stream()
                 .filter(warning -> !reported.contains(warning))
                 .forEach(warning -> record(set, warning.reason(), warning.message()));
         reported = warnings;
-        plan.flatMap(VolumePlan::next).ifPresent(growth -> cluster.claims().grow(set, growth));
+        return plan.flatMap(VolumePlan::next)
+                .map(growth -> cluster.claims().grow(set, growth))
+                .orElse(List.of());
     }
 }
