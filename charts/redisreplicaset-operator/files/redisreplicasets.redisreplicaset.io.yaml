@@ -2376,6 +2376,9 @@ spec:
             - fieldPath: ".config['replicaset-profile-file']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'replicaset-profile-file'].hasValue()"
+            - fieldPath: ".config['replicaset-proxy-persistent']"
+              message: belongs to the operator
+              rule: "!dyn(self).?config[?'replicaset-proxy-persistent'].hasValue()"
             - fieldPath: ".config['replicaset-quorum-timeout']"
               message: belongs to the operator
               rule: "!dyn(self).?config[?'replicaset-quorum-timeout'].hasValue()"
