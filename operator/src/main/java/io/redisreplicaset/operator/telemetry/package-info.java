@@ -16,6 +16,7 @@
 /// | [SetLog] | a reason as a log line; all that the local runtime needs |
 /// | [EventRecorder] | Events of the core API: written, or counted up where the same is said again |
 /// | [EventMemory], [EventBudget] | which of them are the same, and how many one set may cause |
+/// | `RepeatLimit` | how often the same failure is logged |
 /// | [OperatorMetrics] | every metric of the operator, with its name |
 /// | [BackupGauges] | those that tell when a set was backed up |
 /// | [SetReference] | which set something is about |
