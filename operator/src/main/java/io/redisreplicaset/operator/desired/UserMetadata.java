@@ -91,6 +91,20 @@ public final class UserMetadata {
         return updated.equals(actual) ? Optional.empty() : Optional.of(updated);
     }
 
+    /// The desired metadata, but with the labels and annotations that the user and others have on the actual object.
+    /// For a write that must not fail because the API server refuses one of the user's.
+    public static ObjectMeta unchanged(ObjectMeta desired, ObjectMeta actual) {
+        ObjectMeta own = desired.edit().build();
+        labelKeys(desired).forEach(own.getLabels()::remove);
+        annotationKeys(desired).forEach(own.getAnnotations()::remove);
+        return desired.edit()
+                .withLabels(actual.getLabels())
+                .addToLabels(own.getLabels())
+                .withAnnotations(actual.getAnnotations())
+                .addToAnnotations(own.getAnnotations())
+                .build();
+    }
+
     private static Map<String, String> merged(
             ObjectMeta desired,
             ObjectMeta actual,

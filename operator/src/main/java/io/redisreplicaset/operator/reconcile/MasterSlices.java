@@ -11,6 +11,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.desired.MasterSlice;
 import io.redisreplicaset.operator.desired.Names;
 import io.redisreplicaset.operator.desired.Ownership;
+import io.redisreplicaset.operator.desired.UserMetadata;
 import io.redisreplicaset.operator.telemetry.OperatorMetrics;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -73,7 +74,7 @@ final class MasterSlices {
         Optional<EndpointSlice> present = cache.get(ResourceID.fromResource(wanted));
         for (int tries = 0; tries < TRIES; tries++) {
             present.ifPresent(slice -> ChildObjects.requireOwnOrOrphan(client, set, slice));
-            if (present.filter(stays).isPresent() || write(wanted.edit().build(), present)) {
+            if (present.filter(stays).isPresent() || write(forRouting(wanted, present), present)) {
                 return;
             }
             // The cache is behind: somebody has written, made or deleted it.
@@ -81,6 +82,15 @@ final class MasterSlices {
         }
         throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName() + " was changed " + TRIES
                 + " times while it was written");
+    }
+
+    /// A label that the API server refuses must not keep clients from a new master, so changes of the user's metadata
+    /// are left to [MetadataReconciler].
+    private static EndpointSlice forRouting(EndpointSlice desired, Optional<EndpointSlice> present) {
+        return desired.edit()
+                .withMetadata(present.map(slice -> UserMetadata.unchanged(desired.getMetadata(), slice.getMetadata()))
+                        .orElse(desired.getMetadata()))
+                .build();
     }
 
     /// Empties the slices that were restored or copied with the address of another set's master.

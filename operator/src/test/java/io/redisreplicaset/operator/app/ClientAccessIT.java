@@ -50,7 +50,7 @@ final class ClientAccessIT {
             List<String> pods = here.podUids();
 
             addServicesAndMetadata(here);
-            followASwitchover(here);
+            followASwitchoverWhileALabelIsRefused(here);
             removeEverything(here);
             assertThat(here.podUids()).isEqualTo(pods);
         }
@@ -112,13 +112,22 @@ final class ClientAccessIT {
         });
     }
 
-    private void followASwitchover(OperatedNamespace here) {
+    /// The CRD accepts the label's key, and the API server refuses it on every object, as an admission policy might.
+    private void followASwitchoverWhileALabelIsRefused(OperatedNamespace here) {
         assertThat(selectedBy(here, "redis")).containsExactly("cache-0");
+        set.patch("{inheritedMetadata: {labels: {example..com/tier: gold}}}");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(here.told("ReconcileFailed"))
+                        .anyMatch(message -> message.contains("example..com/tier")));
 
         set.annotate("switchover-to", "cache-1");
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(selectedBy(here, "redis")).containsExactly("cache-1"));
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(selectedBy(here, "redis")).containsExactly("cache-1");
+            assertThat(set.leadsTo()).isEqualTo("cache-1");
+        });
+        assertThat(children())
+                .allSatisfy(child -> assertThat(child.getMetadata().getLabels()).containsEntry("team", "shop"));
     }
 
     private void removeEverything(OperatedNamespace here) throws IOException {

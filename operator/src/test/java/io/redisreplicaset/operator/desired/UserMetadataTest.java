@@ -3,6 +3,7 @@ package io.redisreplicaset.operator.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.redisreplicaset.operator.api.NodeRole;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
@@ -57,6 +58,25 @@ final class UserMetadataTest {
                         .getMetadata()
                         .getLabels())
                 .containsEntry("team", "disks");
+    }
+
+    @Test
+    void a_write_that_leaves_the_users_metadata_unchanged_still_sets_the_operators() {
+        ObjectMeta actual = MasterSlice.metadata(SpecYaml.set("cache", SPEC), "cache-master")
+                .addToLabels("foreign", "stays")
+                .removeFromLabels(MasterSlice.SERVICE_LABEL)
+                .addToAnnotations(MasterSlice.EPOCH, "1")
+                .build();
+        ObjectMeta desired = MasterSlice.metadata(
+                        SpecYaml.set("cache", "inheritedMetadata: {labels: {team: bank, tier: gold}}"), "cache-master")
+                .addToAnnotations(MasterSlice.EPOCH, "2")
+                .build();
+
+        assertThat(UserMetadata.unchanged(desired, actual))
+                .isEqualTo(actual.edit()
+                        .addToLabels(MasterSlice.SERVICE_LABEL, "cache")
+                        .addToAnnotations(MasterSlice.EPOCH, "2")
+                        .build());
     }
 
     @Test
