@@ -43,7 +43,9 @@ public final class NodePods {
         labels.put(Labels.REVISION, PodRevision.of(spec, image, tls));
         labels.put(Labels.REACHABLE, "true");
         Map<String, String> annotations = new LinkedHashMap<>(spec.podAnnotations());
-        annotations.putIfAbsent(SAFE_TO_EVICT, String.valueOf(isSafeToEvict(spec)));
+        if (!UserMetadata.inherited(spec).build().getAnnotations().containsKey(SAFE_TO_EVICT)) {
+            annotations.putIfAbsent(SAFE_TO_EVICT, String.valueOf(isSafeToEvict(spec)));
+        }
         annotations.putAll(UserMetadata.remembered(spec));
         RestartRequest.on(set).ifPresent(value -> annotations.put(RestartRequest.ANNOTATION, value));
         if (!DefaultResources.applyTo(spec)) {

@@ -225,6 +225,7 @@ final class NodePodsTest {
             {replicas: 1}                                                              | false
             {podDisruptionBudget: {enabled: false}}                                    | false
             {podAnnotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: "false"}} | false
+            {inheritedMetadata: {annotations: {cluster-autoscaler.kubernetes.io/safe-to-evict: "false"}}} | false
             """)
     void the_autoscaler_may_evict_a_pod_within_the_budget_unless_it_holds_the_only_copy(String spec, String safe) {
         assertThat(pod(spec, 0, NodeRole.MASTER).getMetadata().getAnnotations())
