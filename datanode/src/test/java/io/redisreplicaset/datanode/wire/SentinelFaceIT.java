@@ -115,6 +115,27 @@ final class SentinelFaceIT {
     }
 
     @Test
+    void a_user_without_admin_commands_needs_the_rule_for_sentinel() throws IOException {
+        try (MemberSet set = MemberSet.start(folder, 0)) {
+            start(set, 1);
+            try (Wire node = new Wire(set.node(0).port());
+                    Wire sentinel = new Wire(ports.getFirst())) {
+                node.say("AUTH", PASSWORD);
+                sentinel.say("AUTH", PASSWORD);
+
+                node.say("ACL", "SETUSER", "default", "-@admin", "+acl");
+                assertThat(sentinel.say("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
+                        .contains("NOPERM");
+
+                node.say("ACL", "SETUSER", "default", "+sentinel");
+                assertThat(sentinel.say("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
+                        .contains(String.valueOf(set.node(0).port()));
+                assertThat(sentinel.say("SENTINEL", "FAILOVER", "kv")).contains("only tells");
+            }
+        }
+    }
+
+    @Test
     void a_subscriber_of_a_deposed_master_hears_of_the_successor_and_of_no_forgery() throws IOException {
         try (MemberSet set = MemberSet.start(folder, 0)) {
             start(set, 2);
