@@ -47,6 +47,20 @@ final class BackupPolicyTest {
     }
 
     @Test
+    void a_scheduled_backup_inherits_the_metadata_of_its_set() {
+        RedisReplicaSet labelled = BackupSketch.set("""
+                backup: {schedule: '0 3 * * *', store: {claimName: backups}}
+                inheritedMetadata: {labels: {team: shop}, annotations: {cost: center}}
+                """, 2);
+
+        RedisReplicaSetBackup backup = nightly.due(labelled, List.of(), day(1)).orElseThrow();
+
+        assertThat(backup.getMetadata().getLabels())
+                .isEqualTo(Map.of("team", "shop", Schedule.LABEL, BackupSketch.UID));
+        assertThat(backup.getMetadata().getAnnotations()).containsEntry("cost", "center");
+    }
+
+    @Test
     void none_is_due_twice_or_while_another_runs() {
         RedisReplicaSetBackup made = backup(1, FAILED);
         made.getMetadata().setName("cache-202605020300");

@@ -11,6 +11,8 @@ import com.marcnuri.helm.LintResult;
 import io.redisreplicaset.operator.CommittedFile;
 import io.redisreplicaset.operator.app.RrsMain;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,10 +21,14 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChartTest {
     private static final String NAME = "redisreplicaset-operator";
     private static final String CRD = "redisreplicasets.redisreplicaset.io";
+    private static final String POLICY_FILE = "endpointslice-policy.yaml";
 
     @Test
     void is_found_good_by_helms_own_judgement() {
@@ -135,6 +141,41 @@ final class ChartTest {
         assertThat(plain).isEqualTo(committed);
         assertThat(Manifests.ofChart("crds: {install: false}").all("CustomResourceDefinition"))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                                  | true
+            {rbac: {scope: namespace}, watchNamespaces: [shop]} | true
+            {endpointSlicePolicy: null}                         | true
+            {endpointSlicePolicy: false}                        | false
+            {crds: {install: false}}                            | false
+            """)
+    void the_release_with_the_crds_installs_the_admission_policy(String values, boolean isInstalled, @TempDir Path copy)
+            throws IOException {
+        List<JsonNode> policy = Manifests.parse(Files.readString(Manifests.CHART.resolve("files/" + POLICY_FILE)))
+                .documents();
+
+        List<JsonNode> rendered = Manifests.ofChart(withPolicyApi(copy), values).documents().stream()
+                .filter(document -> document.path("kind").asText().startsWith("ValidatingAdmissionPolicy"))
+                .toList();
+
+        assertThat(policy).hasSize(2);
+        assertThat(rendered).containsExactlyInAnyOrderElementsOf(isInstalled ? policy : List.of());
+    }
+
+    /// Without a cluster Helm knows API groups but no kinds, and this library has no `--api-versions`. So a copy of the
+    /// chart asks for the group alone.
+    private static Path withPolicyApi(Path directory) throws IOException {
+        Path chart = directory.resolve("chart");
+        try (Stream<Path> files = Files.walk(Manifests.CHART)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, chart.resolve(Manifests.CHART.relativize(file)));
+            }
+        }
+        Path template = chart.resolve("templates/" + POLICY_FILE);
+        Files.writeString(template, Files.readString(template).replace("/v1/ValidatingAdmissionPolicy\"", "/v1\""));
+        return chart;
     }
 
     @Test

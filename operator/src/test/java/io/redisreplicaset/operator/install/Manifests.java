@@ -23,10 +23,14 @@ record Manifests(List<JsonNode> documents) {
 
     /// What `helm template` prints for these values: release and names as in kustomize, so that both can be compared.
     static Manifests ofChart(String values) throws IOException {
+        return ofChart(CHART, values);
+    }
+
+    static Manifests ofChart(Path chart, String values) throws IOException {
         Path file = Files.createTempFile("values", ".yaml");
         try {
             Files.writeString(file, values);
-            return parse(new Helm(CHART)
+            return parse(new Helm(chart)
                     .template()
                     .withName("redisreplicaset-operator")
                     .withNamespace("redisreplicaset-system")

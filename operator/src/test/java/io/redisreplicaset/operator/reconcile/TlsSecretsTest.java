@@ -14,12 +14,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class TlsSecretsTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final RedisReplicaSet OWN = SpecYaml.set("cache", "tls: {}");
     private static final RedisReplicaSet THEIRS = SpecYaml.set("cache", "tls: {secretName: mine}");
+    private static final RedisReplicaSet LABELLED =
+            SpecYaml.set("cache", "{tls: {}, inheritedMetadata: {labels: {team: shop}, annotations: {cost: center}}}");
 
     private final FakeSecrets api = new FakeSecrets();
     private final Credentials mine = new TestCertificates(NOW).issue();
@@ -46,6 +49,38 @@ final class TlsSecretsTest {
         assertThat(api.stored).containsOnlyKeys("cache-tls-ca", "cache-tls-nodes");
         assertThat(second.isSound()).isTrue();
         assertThat(second.wanted()).isEqualTo(first.given());
+    }
+
+    @Test
+    void existing_secrets_follow_the_inherited_metadata_and_keep_their_keys() {
+        TlsSecrets secrets = readByANewOperator(OWN, NOW);
+        Optional<Credentials> before = secrets.given();
+
+        secrets.read(LABELLED, false, NOW);
+
+        assertThat(api.stored.values()).hasSize(2).allSatisfy(secret -> {
+            assertThat(secret.getMetadata().getLabels()).containsEntry("team", "shop");
+            assertThat(secret.getMetadata().getAnnotations()).containsEntry("cost", "center");
+        });
+
+        secrets.read(OWN, false, NOW);
+
+        assertThat(api.stored.values()).allSatisfy(secret -> {
+            assertThat(secret.getMetadata().getLabels()).doesNotContainKey("team");
+            assertThat(secret.getMetadata().getAnnotations()).isEmpty();
+        });
+        assertThat(secrets.given()).isEqualTo(before);
+    }
+
+    @Test
+    void refused_metadata_is_reported_and_the_certificate_stays_in_use() {
+        Optional<Credentials> before = readByANewOperator(OWN, NOW).given();
+        api.refusesWrites = true;
+
+        TlsSecrets secrets = readByANewOperator(LABELLED, NOW);
+
+        assertThat(secrets.refusal().orElseThrow()).contains("did not get spec.inheritedMetadata", "exceeded quota");
+        assertThat(secrets.given()).isEqualTo(before);
     }
 
     @Test
