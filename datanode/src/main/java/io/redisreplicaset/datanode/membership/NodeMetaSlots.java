@@ -52,11 +52,15 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
     /// Both slots get the contents. With one slot empty, damage to the other would be read as an interrupted first
     /// write, and the node would forget its identity and its promise.
     ///
+    /// A byte order mark, CRLF line endings and padding with zeros are removed; the checksum verifies the rest.
+    ///
     /// @return the converted file; empty if `file` is not of format 1
     /// @throws MalformedNodeMetaException the file is of format 1 and damaged
     public static Optional<byte[]> migrateFormat1(byte[] file) {
-        String text = new String(file, StandardCharsets.UTF_8);
-        if (file.length == FILE_BYTES || !NodeMetaText.isFormat1(text)) {
+        String stored = textOf(file, 0, file.length);
+        String text = stored.replaceFirst("^\\uFEFF", "").replace("\r\n", "\n");
+        boolean usesSecondSlot = file.length == FILE_BYTES && !textOf(file, SLOT_BYTES, FILE_BYTES).isEmpty();
+        if (usesSecondSlot || !NodeMetaText.isFormat1(text)) {
             return Optional.empty();
         }
         NodeMeta meta = NodeMetaText.parseFormat1(text);
@@ -66,16 +70,21 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
                 .array());
     }
 
-    private static Slot slot(byte[] file, int from) {
-        int end = from + SLOT_BYTES;
+    /// The bytes of a range as text, without trailing zeros.
+    private static String textOf(byte[] file, int from, int to) {
+        int end = to;
         while (end > from && file[end - 1] == 0) {
             end--;
         }
-        if (end == from) {
+        return new String(file, from, end - from, StandardCharsets.UTF_8);
+    }
+
+    private static Slot slot(byte[] file, int from) {
+        String text = textOf(file, from, from + SLOT_BYTES);
+        if (text.isEmpty()) {
             return new Slot.Empty();
         }
         try {
-            String text = new String(Arrays.copyOfRange(file, from, end), StandardCharsets.UTF_8);
             return new Slot.Whole(NodeMetaText.writeOf(text), NodeMetaText.parse(text));
         } catch (MalformedNodeMetaException why) {
             return new Slot.Damaged(why);

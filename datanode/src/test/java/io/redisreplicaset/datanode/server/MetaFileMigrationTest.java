@@ -20,11 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The migration of `node.meta` from format 1.
@@ -147,6 +150,38 @@ final class MetaFileMigrationTest {
             assertRefused(FORMAT_1.substring(0, position));
             assertRefused(FORMAT_1.substring(0, position) + '#' + FORMAT_1.substring(position + 1));
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("resavedFiles")
+    void a_file_that_a_tool_has_saved_differently_keeps_every_field(String resaved) throws IOException {
+        Files.writeString(file, resaved);
+
+        assertThat(open(volume()).remembered()).contains(META);
+    }
+
+    static Stream<Named<String>> resavedFiles() {
+        return Stream.of(
+                Named.of("CRLF", FORMAT_1.replace("\n", "\r\n")),
+                Named.of("byte order mark", "\uFEFF" + FORMAT_1),
+                Named.of("padded to the size of format 2", padded(FORMAT_1)));
+    }
+
+    @Test
+    void a_damaged_file_of_the_size_of_format_2_is_not_taken_for_a_new_one() throws IOException {
+        assertRefused(padded(FORMAT_1.replace("epoch=2", "epoch=1")));
+    }
+
+    @Test
+    void a_slot_of_format_2_that_damage_has_marked_as_format_1_is_not_migrated() throws IOException {
+        open(volume());
+        Files.writeString(file, Files.readString(file).replaceFirst("format=2", "format=1"));
+
+        assertThat(open(volume()).remembered().map(NodeMeta::promisedEpoch)).contains(META.promisedEpoch());
+    }
+
+    private static String padded(String text) {
+        return text + "\0".repeat(NodeMetaSlots.FILE_BYTES - text.length());
     }
 
     private void assertRefused(String damaged) throws IOException {
