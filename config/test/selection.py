@@ -57,7 +57,10 @@ def select(project: Path, classes: Sequence[TestClass], patterns: Sequence[str])
         if method_pattern:
             matches = [each for each in matches if _declares(project, each, method_pattern)]
         if not matches:
-            raise NoMatch(f"TEST={pattern} matches no test; expected Class or Class#method, with * and ? as wildcards")
+            raise NoMatch(
+                f"TEST={pattern} matches no test of the selected tiers and modules;"
+                " expected Class or Class#method, without a package, with * and ? as wildcards"
+            )
         for match in matches:
             methods_by_class.setdefault(match, []).append(method_pattern)
     return [
