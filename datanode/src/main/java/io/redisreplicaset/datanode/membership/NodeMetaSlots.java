@@ -59,7 +59,8 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
     public static Optional<byte[]> migrateFormat1(byte[] file) {
         String stored = textOf(file, 0, file.length);
         String text = stored.replaceFirst("^\\uFEFF", "").replace("\r\n", "\n");
-        boolean usesSecondSlot = file.length == FILE_BYTES && !textOf(file, SLOT_BYTES, FILE_BYTES).isEmpty();
+        boolean usesSecondSlot = file.length == FILE_BYTES
+                && !textOf(file, SLOT_BYTES, FILE_BYTES).isEmpty();
         if (usesSecondSlot || !NodeMetaText.isFormat1(text)) {
             return Optional.empty();
         }

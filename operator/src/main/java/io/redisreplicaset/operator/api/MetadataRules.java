@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of [SpecRules] about the labels and annotations that a user adds to the objects of a set.
 final class MetadataRules {
+    private static final String HEADLESS = "service.kubernetes.io/headless";
+
     private final SpecRules rules;
 
     MetadataRules(SpecRules rules) {
@@ -14,7 +16,7 @@ final class MetadataRules {
     void check(RedisReplicaSetSpec spec) {
         labels("spec.podLabels", spec.podLabels());
         annotations("spec.podAnnotations", spec.podAnnotations());
-        metadata("spec.inheritedMetadata", spec.inheritedMetadata());
+        serviceMetadata("spec.inheritedMetadata", spec.inheritedMetadata());
         metadata("spec.pvcMetadata", spec.pvcMetadata());
         annotations("spec.services.annotations", spec.services().annotations());
         service("spec.services.master", spec.services().master());
@@ -24,7 +26,18 @@ final class MetadataRules {
 
     private void service(String field, @Nullable ServiceTemplate service) {
         if (service != null) {
-            metadata(field, new MetadataSpec(service.labels(), service.annotations()));
+            serviceMetadata(field, new MetadataSpec(service.labels(), service.annotations()));
+        }
+    }
+
+    /// Metadata that reaches a Service or an EndpointSlice.
+    private void serviceMetadata(String field, @Nullable MetadataSpec metadata) {
+        metadata(field, metadata);
+        if (metadata != null && metadata.labels().containsKey(HEADLESS)) {
+            rules.problem(
+                    SpecRules.entry(field + ".labels", HEADLESS),
+                    "no label that makes kube-proxy ignore the Service",
+                    HEADLESS);
         }
     }
 

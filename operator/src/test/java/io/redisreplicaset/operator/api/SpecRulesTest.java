@@ -78,6 +78,21 @@ final class SpecRulesTest {
     }
 
     @Test
+    void refuses_the_label_that_makes_kube_proxy_ignore_a_service() {
+        RedisReplicaSetSpec spec = SpecYaml.spec("""
+                inheritedMetadata: {labels: {service.kubernetes.io/headless: ""}}
+                services: {replicas: {labels: {service.kubernetes.io/headless: "true"}}}
+                podLabels: {service.kubernetes.io/headless: ""}
+                """);
+
+        assertThat(SpecRules.problems(spec, null))
+                .extracting(Problem::field)
+                .containsExactlyInAnyOrder(
+                        "spec.inheritedMetadata.labels[service.kubernetes.io/headless]",
+                        "spec.services.replicas.labels[service.kubernetes.io/headless]");
+    }
+
+    @Test
     void a_change_is_not_judged_by_an_old_spec_that_could_not_be_read() {
         RedisReplicaSetSpec unreadable = spec(SpecYaml.tree("durability: Tomorrow"));
         RedisReplicaSetSpec now = spec(SpecYaml.tree("persistence: {enabled: true, size: 1Gi}"));
