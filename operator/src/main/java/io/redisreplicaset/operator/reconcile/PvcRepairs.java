@@ -50,8 +50,11 @@ final class PvcRepairs {
                     && name.ordinal() < set.getSpec().replicas();
             return isWanted ? Optional.of(new Repair.CreatePvc(name)) : Optional.empty();
         }
-        boolean holdsIt = pvc.get().isMarkedForDeletion() && pod.getSpec().getNodeName() != null;
-        return holdsIt ? Optional.of(new Repair.DeletePod(pod, name.toString())) : Optional.empty();
+        // A pod with an address has mounted its volumes: it can start, and keeps the data from being deleted.
+        boolean isDeadlocked = pvc.get().isMarkedForDeletion()
+                && pod.getSpec().getNodeName() != null
+                && PodNodes.address(pod).isEmpty();
+        return isDeadlocked ? Optional.of(new Repair.DeletePod(pod, name.toString())) : Optional.empty();
     }
 
     private static boolean isPending(Pod pod) {

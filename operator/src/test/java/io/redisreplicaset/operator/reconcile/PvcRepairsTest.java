@@ -125,4 +125,15 @@ final class PvcRepairsTest {
         pod.getStatus().setPhase("Running");
         assertThat(repairs(CORRECT, terminating, pod)).isEmpty();
     }
+
+    @Test
+    void a_pending_pod_that_has_mounted_its_terminating_pvc_keeps_the_data() {
+        PersistentVolumeClaim terminating = pvc(CORRECT, "Bound");
+        terminating.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z");
+        Pod pullingItsImage = pod(0, "Pending");
+        pullingItsImage.getSpec().setNodeName("worker-1");
+        pullingItsImage.getStatus().setPodIP("127.0.0.2");
+
+        assertThat(repairs(CORRECT, terminating, pullingItsImage)).isEmpty();
+    }
 }
