@@ -175,6 +175,12 @@ final class SetRecovery {
         if (!strangers.isEmpty() && spec.persistence().enabled()) {
             return deletePods(set, strangers, "run another set");
         }
+        // An adopted pod may be replaced as outdated. Without the Secrets, it starts only after the adoption.
+        Optional<RecoveryStep> restoring =
+                awaitVelero(data.orphanedPods()).filter(_ -> orphaned.holdInternalPassword());
+        if (restoring.isPresent()) {
+            return restoring.get();
+        }
         if (!data.memberPods().isEmpty()) {
             adoptPods(data);
         } else if (orphaned.holdInternalPassword()) {
@@ -194,13 +200,21 @@ final class SetRecovery {
     }
 
     private RecoveryStep deletePods(RedisReplicaSet set, List<Pod> pods, String why) {
-        List<Pod> filling = pods.stream().filter(SetRecovery::isBeingRestored).toList();
-        if (!filling.isEmpty()) {
-            return new RecoveryStep.Wait("Waiting for Velero to restore the volumes of " + names(filling));
+        Optional<RecoveryStep> restoring = awaitVelero(pods);
+        if (restoring.isPresent()) {
+            return restoring.get();
         }
         SetStore.requireLive(client, set);
         pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(cluster.pods()::delete);
         return new RecoveryStep.Wait("Waiting for the pods " + names(pods) + " to end, which " + why);
+    }
+
+    /// Velero fills a volume only through the pod that it has restored, so that pod must not be deleted before.
+    private static Optional<RecoveryStep> awaitVelero(List<Pod> pods) {
+        List<Pod> filling = pods.stream().filter(SetRecovery::isBeingRestored).toList();
+        return filling.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RecoveryStep.Wait("Waiting for Velero to restore the volumes of " + names(filling)));
     }
 
     static boolean isBeingRestored(Pod pod) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -24,6 +25,7 @@ import io.redisreplicaset.operator.api.Phase;
 import io.redisreplicaset.operator.api.RedisReplicaSet;
 import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import io.redisreplicaset.operator.api.SpecYaml;
+import io.redisreplicaset.operator.desired.Labels;
 import io.redisreplicaset.operator.desired.NodePorts;
 import io.redisreplicaset.operator.desired.NodeSecret;
 import io.redisreplicaset.operator.desired.NodeVolumes;
@@ -323,6 +325,55 @@ final class DisasterRecoveryIT {
 
         set.annotate("allow-data-loss", "0");
         await().atMost(PATIENCE).until(() -> pod(set) != null);
+    }
+
+    /// As in a new cluster, whose operator has another default image. Velero fills only the volumes of its own pods.
+    @Test
+    void an_outdated_pod_is_left_alone_until_velero_has_filled_its_volume() {
+        OperatedSet set = new OperatedSet(client(), DRY, "filling");
+        set.create("{replicas: 1, " + VOLUMES + "}");
+        await().atMost(PATIENCE).until(() -> pod(set) != null);
+        set.patch("{paused: true}");
+        await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
+        NamespaceBackup backup = NamespaceBackup.of(set);
+        backup.deleteAll();
+        Pod saved = backup.children().stream()
+                .filter(Pod.class::isInstance)
+                .map(Pod.class::cast)
+                .findFirst()
+                .orElseThrow();
+        saved.getMetadata().getLabels().put(Labels.REVISION, "earlier");
+        saved.getSpec()
+                .setInitContainers(List.of(new ContainerBuilder()
+                        .withName("restore-wait")
+                        .withImage("velero")
+                        .build()));
+        backup.restoreChildren(DRY, false);
+        backup.restoreSet(DRY, false, false);
+        Pod restored = pod(set);
+
+        set.patch("{paused: false}");
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(podUids(DRY)).contains(restored.getMetadata().getUid());
+            assertThat(set.status().phaseReason()).contains("Waiting for Velero to restore the volumes of filling-0");
+        });
+        backup.replaceStatus(
+                restored,
+                Map.of(
+                        "initContainerStatuses",
+                        List.of(Map.of(
+                                "name",
+                                "restore-wait",
+                                "image",
+                                "velero",
+                                "imageID",
+                                "",
+                                "ready",
+                                true,
+                                "restartCount",
+                                0))));
+        await().atMost(PATIENCE).until(() -> reasons(set).contains("PodsAdopted"));
     }
 
     @Test
