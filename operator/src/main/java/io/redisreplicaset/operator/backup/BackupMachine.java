@@ -145,6 +145,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                                 + obstacle.map(why -> "; its pod does not start: " + why)
                                         .orElse(""),
                         Optional.empty());
+            case JobOutcome.Refused(String why) ->
+                say(BackupPhase.RUNNING, taking(status()) + "; " + why, Optional.of(Reason.RECONCILE_FAILED));
             case JobOutcome.Succeeded(String words) ->
                 Receipt.of(words)
                         .map(this::complete)
@@ -177,12 +179,14 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
             // What kept a backup from being written keeps its remains from being removed, and such would pile up.
             case JobOutcome.Failed _ when status().path() == null -> new BackupStep.Forget();
             // The Job goes after a while, and is made again then.
-            case JobOutcome.Failed(String why) ->
-                say(
-                        BackupPhase.EXPIRING,
-                        "Its files could not be removed: " + why,
-                        Optional.of(Reason.BACKUP_NOT_REMOVED));
+            case JobOutcome.Failed(String why) -> notRemoved(why);
+            case JobOutcome.Refused(String why) -> notRemoved(why);
         };
+    }
+
+    private BackupStep notRemoved(String why) {
+        return say(
+                BackupPhase.EXPIRING, "Its files could not be removed: " + why, Optional.of(Reason.BACKUP_NOT_REMOVED));
     }
 
     private BackupStep await(String why) {

@@ -24,6 +24,9 @@ public sealed interface JobOutcome {
     /// @param obstacle what keeps its pod from starting, if anything is known to
     record UnderWay(Optional<String> obstacle) implements JobOutcome {}
 
+    /// The API server refuses its pod. The Job controller retries until the Job's deadline.
+    record Refused(String why) implements JobOutcome {}
+
     record Succeeded(String lastWords) implements JobOutcome {}
 
     record Failed(String why) implements JobOutcome {}
@@ -31,9 +34,14 @@ public sealed interface JobOutcome {
     /// The pod's word counts first: it knows more than the Job, and earlier.
     ///
     /// @param pods of that Job
-    static JobOutcome of(@Nullable Job job, List<Pod> pods) {
+    /// @param refusal the latest refusal of a pod of that Job, even if a later one was admitted
+    static JobOutcome of(@Nullable Job job, List<Pod> pods, Optional<String> refusal) {
         if (job == null) {
             return new Absent();
+        }
+        if (refusal.isPresent() && pods.isEmpty() && !hasHadPod(job)) {
+            String why = "its pod was refused: " + refusal.get();
+            return ofEnded(job).isPresent() ? new Failed(why) : new Refused(why);
         }
         List<PodStatus> statuses =
                 pods.stream().map(Pod::getStatus).filter(Objects::nonNull).toList();
@@ -51,6 +59,12 @@ public sealed interface JobOutcome {
                 .or(() -> ofFailedInitContainer(statuses))
                 .or(() -> ofEnded(job))
                 .orElseGet(() -> new UnderWay(pods.isEmpty() ? missingPod(job) : obstacle(statuses, states)));
+    }
+
+    private static boolean hasHadPod(Job job) {
+        return Stream.ofNullable(job.getStatus())
+                .flatMap(status -> Stream.of(status.getActive(), status.getSucceeded(), status.getFailed()))
+                .anyMatch(count -> count != null && count > 0);
     }
 
     /// Only in a failed pod: a native sidecar is an init container too, and is restarted when it exits.

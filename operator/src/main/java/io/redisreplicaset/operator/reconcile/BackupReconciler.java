@@ -1,5 +1,6 @@
 package io.redisreplicaset.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -178,7 +179,17 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
                         .withLabel(BackupJobs.JOB_LABEL, name)
                         .list()
                         .getItems();
-        return JobOutcome.of(job, pods);
+        Optional<String> refusal = job != null && pods.isEmpty() ? refusalOfPod(job) : Optional.empty();
+        return JobOutcome.of(job, pods, refusal);
+    }
+
+    /// The Job controller reports a refused pod only in an Event.
+    private Optional<String> refusalOfPod(Job job) {
+        return Warnings.latest(Warnings.in(client, job.getMetadata().getNamespace())
+                        .about(job)
+                        .filter(event -> "FailedCreate".equals(event.getReason())))
+                .map(Event::getMessage)
+                .map(message -> Obstacle.of(message).message());
     }
 
     private void create(Job job) {

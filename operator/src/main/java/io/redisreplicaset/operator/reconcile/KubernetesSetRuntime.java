@@ -102,7 +102,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.obstacles = new Obstacles(cluster.steadyClock(), this::emitFailure, wake);
         this.stuckPods =
-                new StuckPods(StuckPods.warningsIn(cluster.client(), reference.namespace()), cluster.wallClock());
+                new StuckPods(Warnings.in(cluster.client(), reference.namespace()), cluster.wallClock());
         this.trial = new PodTrial(
                 cluster.steadyClock(),
                 Thread.ofVirtual().name("trial-" + set.getMetadata().getName())::start,

@@ -3,15 +3,11 @@ package io.redisreplicaset.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.redisreplicaset.operator.desired.NodeVolumes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,11 +24,6 @@ final class StuckPods {
     /// The age from which a pod is reported without any warning. Image pulls and attachments take a while.
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /// Returns the warnings about the object of that kind and name in the set's namespace.
-    interface Warnings {
-        List<Event> about(String kind, String name);
-    }
-
     private final Warnings warnings;
     private final InstantSource wallClock;
     private volatile Set<String> suspects = Set.of();
@@ -42,15 +33,6 @@ final class StuckPods {
     StuckPods(Warnings warnings, InstantSource wallClock) {
         this.warnings = warnings;
         this.wallClock = wallClock;
-    }
-
-    static Warnings warningsIn(KubernetesClient client, String namespace) {
-        return (kind, name) -> client.v1()
-                .events()
-                .inNamespace(namespace)
-                .withFields(Map.of("type", "Warning", "involvedObject.kind", kind, "involvedObject.name", name))
-                .list()
-                .getItems();
     }
 
     /// Returns one message for each pod that is stuck.
@@ -107,23 +89,14 @@ final class StuckPods {
         Stream<Event> events = pod.getSpec().getNodeName() == null
                 ? NodeVolumes.mountedBy(pod).stream()
                         .flatMap(pvc -> warnings.about("PersistentVolumeClaim", pvc).stream())
-                        .filter(event -> !lastSeen(event).isBefore(created))
-                : warnings.about("Pod", name).stream()
-                        .filter(event -> pod.getMetadata()
-                                .getUid()
-                                .equals(event.getInvolvedObject().getUid()))
-                        .filter(event -> !"FailedScheduling".equals(event.getReason()));
+                        .filter(event -> !Warnings.lastSeen(event).isBefore(created))
+                : warnings.about(pod).filter(event -> !"FailedScheduling".equals(event.getReason()));
         boolean isOverdue =
                 !now.isBefore(created.plus(PATIENCE)) && PodTrouble.of(pod).isEmpty();
-        return events.max(Comparator.comparing(StuckPods::lastSeen))
+        return Warnings.latest(events)
                 .map(event -> event.getReason() + ": " + event.getMessage())
                 .or(() -> Optional.of("no container has started after " + PATIENCE.toMinutes() + " minutes")
                         .filter(_ -> isOverdue))
                 .map(why -> "Pod " + name + " does not start: " + why);
-    }
-
-    private static Instant lastSeen(Event event) {
-        return Instant.parse(Objects.requireNonNullElse(
-                event.getLastTimestamp(), event.getMetadata().getCreationTimestamp()));
     }
 }

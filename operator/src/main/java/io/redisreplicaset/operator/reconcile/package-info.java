@@ -62,6 +62,8 @@
 /// | `SnapshotCommand`, `SnapshotStore` | the annotation that asks for a VolumeSnapshot; those of a namespace |
 /// | `SetPods`, `PodOverlay` | the pods of the sets; what was just written to them and not told back yet |
 /// | `PodNodes`, `PodTrouble` | a pod as a node; why it does not run |
+/// | `Obstacles` | what currently fails or hangs for one set |
+/// | `StuckPods`, `Warnings` | why a pod does not start or end; the warning Events that explain it |
 /// | `HostEvents`, `Host`, `SetHosts` | watches the cluster's nodes; what is kept of one; those under one set |
 /// | `ReachabilityReconciler` | takes silent data nodes out of the Services |
 /// | `PlacementReconciler` | replaces members on lost Kubernetes nodes, and moves members apart |

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -71,7 +72,7 @@ final class ObstaclesIT {
             refuseEachCreation(here, health);
             refuseChanges(here);
             refuseTheService(here, health);
-            refuseTheJobOfABackup();
+            refuseTheJobOfABackup(here);
             hibernateAndWake(here, health);
             set.patch("{paused: true}");
             awaitHealth(health, "Current Suspended");
@@ -205,7 +206,7 @@ final class ObstaclesIT {
         awaitHealth(health, "Current Healthy");
     }
 
-    private void refuseTheJobOfABackup() {
+    private void refuseTheJobOfABackup(OperatedNamespace here) {
         deny(List.of("jobs.CREATE"));
         create("""
                 {apiVersion: redisreplicaset.io/v1alpha1, kind: RedisReplicaSetBackup,
@@ -216,6 +217,21 @@ final class ObstaclesIT {
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(backup.require().getStatus().message()).contains("no jobs.CREATE. Change the spec"));
+
+        deny(List.of());
+        Job job = await().atMost(PATIENCE)
+                .until(() -> client.batch().v1().jobs().inNamespace(NAME).list().getItems(), jobs -> !jobs.isEmpty())
+                .getFirst();
+        // No Job controller runs that would report the refusal of the pod.
+        create("""
+                {apiVersion: v1, kind: Event, metadata: {name: no-pod, namespace: obstructed}, type: Warning,
+                 reason: FailedCreate, message: 'Error creating: pods "now" is forbidden: exceeded quota: team',
+                 involvedObject: {kind: Job, namespace: obstructed, name: %s, uid: %s}}""".formatted(job.getMetadata().getName(), job.getMetadata().getUid()));
+        String refusal = "exceeded quota: team. Raise the ResourceQuota";
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(backup.require().getStatus().message()).contains(refusal);
+            assertThat(here.told("ReconcileFailed")).anyMatch(message -> message.contains(refusal));
+        });
         backup.delete();
     }
 

@@ -94,7 +94,25 @@ final class BackupMachineTest {
                 .endStatus()
                 .build();
 
-        assertThat(after(JobOutcome.of(job, List.of())).phase()).isEqualTo(BackupPhase.PENDING);
+        assertThat(after(JobOutcome.of(job, List.of(), Optional.empty())).phase())
+                .isEqualTo(BackupPhase.PENDING);
+    }
+
+    @Test
+    void a_refused_pod_is_reported_once_for_a_backup_and_for_a_removal() {
+        JobOutcome refused = new JobOutcome.Refused("exceeded quota");
+
+        for (BackupPhase phase : List.of(BackupPhase.RUNNING, BackupPhase.EXPIRING)) {
+            backup.setStatus(backup.getStatus().in(phase, "", now));
+
+            assertThat(step(refused))
+                    .isInstanceOfSatisfying(
+                            BackupStep.Write.class,
+                            write -> assertThat(write.reason()).isPresent());
+            assertThat(backup.getStatus().phase()).isEqualTo(phase);
+            assertThat(backup.getStatus().message()).endsWith("exceeded quota");
+            assertThat(step(refused)).isInstanceOf(BackupStep.Wait.class);
+        }
     }
 
     @Test

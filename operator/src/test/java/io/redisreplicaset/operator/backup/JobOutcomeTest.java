@@ -38,7 +38,8 @@ final class JobOutcomeTest {
                         .withNewStatus()
                         .withContainerStatuses(containers)
                         .endStatus()
-                        .build()));
+                        .build()),
+                Optional.empty());
     }
 
     @Test
@@ -75,7 +76,7 @@ final class JobOutcomeTest {
                 .endStatus()
                 .build();
 
-        assertThat(JobOutcome.of(JOB, List.of(pod)))
+        assertThat(JobOutcome.of(JOB, List.of(pod), Optional.empty()))
                 .isEqualTo(new JobOutcome.Failed("its init container istio-init exited with code 2"));
     }
 
@@ -87,7 +88,32 @@ final class JobOutcomeTest {
                 .endStatus()
                 .build();
 
-        assertThat(JobOutcome.of(JOB, List.of())).isEqualTo(new JobOutcome.UnderWay(Optional.empty()));
-        assertThat(JobOutcome.of(started, List.of())).asString().contains("kubectl describe job nightly-1");
+        assertThat(JobOutcome.of(JOB, List.of(), Optional.empty()))
+                .isEqualTo(new JobOutcome.UnderWay(Optional.empty()));
+        assertThat(JobOutcome.of(started, List.of(), Optional.empty()))
+                .asString()
+                .contains("kubectl describe job nightly-1");
+    }
+
+    @Test
+    void a_refusal_explains_only_a_job_that_never_had_a_pod() {
+        Optional<String> refusal = Optional.of("exceeded quota");
+        assertThat(JobOutcome.of(JOB, List.of(), refusal))
+                .isEqualTo(new JobOutcome.Refused("its pod was refused: exceeded quota"));
+
+        Job overdue = JOB.edit()
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Failed")
+                .withStatus("True")
+                .withReason("DeadlineExceeded")
+                .endCondition()
+                .endStatus()
+                .build();
+        assertThat(JobOutcome.of(overdue, List.of(), refusal))
+                .isEqualTo(new JobOutcome.Failed("its pod was refused: exceeded quota"));
+
+        overdue.getStatus().setFailed(1);
+        assertThat(JobOutcome.of(overdue, List.of(), refusal)).asString().contains("timeoutSeconds");
     }
 }
