@@ -87,7 +87,7 @@ final class KubernetesSetRuntime implements SetRuntime {
     /// Why the stored spec is not the wanted one. Only the thread that reconciles changes it.
     private volatile Optional<SpecRefusal> refusal = Optional.empty();
 
-    /// As the API server had it at the last read or write. Only the thread that settles changes it.
+    /// As the API server had it at the last read or write. The reconcile and the [FailoverGuard] change it.
     private volatile RedisReplicaSet stored;
 
     // What advanceChanges leaves for the report.
@@ -101,8 +101,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         this.hosts = new SetHosts(cluster.hosts()::named);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.obstacles = new Obstacles(cluster.steadyClock(), this::emitFailure, wake);
-        this.stuckPods =
-                new StuckPods(Warnings.in(cluster.client(), reference.namespace()), cluster.wallClock());
+        this.stuckPods = new StuckPods(Warnings.in(cluster.client(), reference.namespace()), cluster.wallClock());
         this.trial = new PodTrial(
                 cluster.steadyClock(),
                 Thread.ofVirtual().name("trial-" + set.getMetadata().getName())::start,
@@ -455,19 +454,16 @@ final class KubernetesSetRuntime implements SetRuntime {
             return;
         }
         try {
-            stored = store.read();
-            reconcile.record(why);
-            RedisReplicaSetStatus status = stored.getStatus();
-            if (status.epoch() == 0 && status.phase() != Phase.INVALID) {
-                status = status.toBuilder()
-                        .observedGeneration(wanted.getMetadata().getGeneration())
-                        .phase(Phase.CREATING)
-                        .build();
-            }
-            status = withHealth(status);
-            if (!status.equals(stored.getStatus())) {
-                stored = store.replaceStatus(stored, status).orElse(stored);
-            }
+            changeStatus(status -> {
+                // After the read, which shows whether the set still exists.
+                reconcile.record(why);
+                return status.epoch() == 0 && status.phase() != Phase.INVALID
+                        ? status.toBuilder()
+                                .observedGeneration(wanted.getMetadata().getGeneration())
+                                .phase(Phase.CREATING)
+                                .build()
+                        : status;
+            });
         } catch (KubernetesClientException | IllegalStateException unwritable) {
             reconcile.record(why);
         }
@@ -518,11 +514,18 @@ final class KubernetesSetRuntime implements SetRuntime {
 
     /// Writes what is to be read of a set that is not looked after.
     void reportAside(UnaryOperator<RedisReplicaSetStatus> change, Phase phase) {
-        stored = store.read();
-        RedisReplicaSetStatus status = withHealth(change.apply(stored.getStatus()));
-        if (!status.equals(stored.getStatus())) {
-            stored = store.replaceStatus(stored, status).orElse(stored);
-        }
+        changeStatus(change);
         cluster.metrics().saw(reference, SetFigure.of(wanted, stored.getStatus(), phase));
+    }
+
+    /// A write outside the coordinator's lock. The [FailoverGuard] may replace [#stored] meanwhile, so the write is
+    /// conditional on the version that the status was derived from. It would otherwise undo a failover record.
+    private void changeStatus(UnaryOperator<RedisReplicaSetStatus> change) {
+        RedisReplicaSet read = store.read();
+        stored = read;
+        RedisReplicaSetStatus status = withHealth(change.apply(read.getStatus()));
+        if (!status.equals(read.getStatus())) {
+            store.replaceStatus(read, status).ifPresent(written -> stored = written);
+        }
     }
 }
