@@ -38,7 +38,7 @@ public final class SettingsBuilder {
         if (directive == null) {
             boolean isModule = line.name().equalsIgnoreCase("loadmodule");
             throw new ConfigException(
-                    line.location() + (isModule ? ": this node loads no modules" : ": unknown directive"));
+                    line.location() + (isModule ? ": modules are not supported" : ": unknown directive"));
         }
         try {
             List<String> words = line.arguments();

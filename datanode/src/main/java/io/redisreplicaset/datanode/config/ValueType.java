@@ -96,7 +96,7 @@ public interface ValueType<T> {
         @Override
         public String parse(List<String> given) throws ConfigException {
             if (!given.getFirst().equalsIgnoreCase("no")) {
-                throw new ConfigException("wanted no: " + why);
+                throw new ConfigException("argument must be 'no': " + why);
             }
             return "no";
         }
@@ -161,7 +161,7 @@ public interface ValueType<T> {
 
     private static long inRange(long value, long min, long max) throws ConfigException {
         if (value != min && min == max) {
-            throw new ConfigException("this release takes no other value than " + min);
+            throw new ConfigException("this release supports only " + min + ", got " + value);
         }
         if (value < min || value > max) {
             throw new ConfigException("argument must be between " + min + " and " + max + " inclusive");

@@ -16,6 +16,8 @@ import java.util.TreeSet;
 /// if the first lacks replicas, all do. An event-loop iteration thus checks one client per queue, plus those that are
 /// done.
 final class AckWaits {
+    /// One client blocked in WAIT or WAITAOF.
+    ///
     /// @param arrival a sequence number in arrival order
     private record Wait(Client client, BlockReason.AckCount count, long deadlineNanos, long arrival) {}
 

@@ -26,7 +26,7 @@ final class ActiveExpireCycle {
         nextNanos = nowNanos + EVERY_NANOS;
     }
 
-    /// Cancels extra cycles until the next regular one.
+    /// Stops the extra expire cycles that run between ticks, until the next tick finds more expired keys.
     void cancelExtraCycles() {
         hasMore = false;
     }

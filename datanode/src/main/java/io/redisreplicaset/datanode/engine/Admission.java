@@ -108,13 +108,13 @@ final class Admission {
             throw ErrorReply.loading();
         }
         if ((client.isReplica() || client.isMonitor()) && flags.isData()) {
-            client.lastCommand(spec); // for the log message
+            client.lastCommand(spec); // so that the log line about this error names the command
             throw new ErrorReply("ERR Replica can't interact with the keyspace");
         }
     }
 
-    /// Whether this is a subscription command. Channel names are stored and echoed, so they need as many copies as
-    /// collection elements.
+    /// Whether this is a command such as SUBSCRIBE. These get the same size limit as collection writes, because
+    /// storing and echoing a channel name copies it on the heap several times.
     private static boolean subscribes(CommandSpec spec) {
         return spec.has(CommandFlag.SUBSCRIBED) && spec.has(CommandFlag.PUBSUB);
     }
@@ -131,8 +131,7 @@ final class Admission {
     private void requireElementsWithinLimit(CommandSpec spec, Request request) {
         long max = memoryUse.bufferLimits().elementsBytes();
         if (request.argumentBytes() > max && (subscribes(spec) || COLLECTIONS.contains(spec.group()))) {
-            throw new ErrorReply("OOM '" + spec.name() + "' may bring " + max
-                    + " bytes at once on a node of this size, got " + request.argumentBytes());
+            throw new ErrorReply("OOM '" + spec.name() + "' is limited to " + max + " bytes of arguments on a node of this size, got " + request.argumentBytes());
         }
     }
 
@@ -184,7 +183,7 @@ final class Admission {
         }
         spec.findKeys(request, at -> {
             if (request.length(at) > max) {
-                throw new ErrorReply("ERR the name of a key may have " + max + " bytes on a node of this size, got "
+                throw new ErrorReply("ERR key length is limited to " + max + " bytes on a node of this size, got "
                         + request.length(at));
             }
         });
@@ -230,7 +229,8 @@ final class Admission {
         return !now.isReplica() && now.lacksGoodReplicas();
     }
 
-    /// Every change of master disconnects the replicas for a moment. Writes then wait for `min-replicas-to-write`.
+    /// Whether a change of master is in progress or just ended. Replicas reconnect then, so a write waits for
+    /// `min-replicas-to-write` to be met instead of failing with -NOREPLICAS.
     private boolean isChangingMaster(long nowNanos) {
         return awaitsReplicas(nowNanos) || now.gate().verdict(nowNanos) instanceof WriteVerdict.Park;
     }
@@ -253,7 +253,7 @@ final class Admission {
             throw new ErrorReply(
                     gate.verdict(nowNanos) instanceof WriteVerdict.Refuse(String error)
                             ? error
-                            : "ERR The set holds writes back for a moment, which a script can't wait for");
+                            : "ERR Writes are briefly paused on this node, and a running script can't wait");
         }
     }
 
@@ -277,7 +277,7 @@ final class Admission {
     /// upstream, and no admin commands or commands with a deferred reply.
     private static void requireReplicable(EffectiveFlags flags) {
         if (!flags.isData() && !flags.has(CommandFlag.FRAMES_HISTORY)) {
-            throw new ErrorReply("ERR '" + flags.spec().name() + "' can't be a part of the history");
+            throw new ErrorReply("ERR '" + flags.spec().name() + "' is not allowed in the replication stream");
         }
     }
 
@@ -326,13 +326,15 @@ final class Admission {
         };
     }
 
-    /// Scripts wait for a new master's first commit. Otherwise a retried endless script could block it before any
-    /// replica has synced. The reply would wait for that commit anyway.
+    /// Whether this node was just promoted and no quorum has acknowledged any of its stream yet. Scripts are
+    /// postponed until then, or a retried endless script could block the master before any replica has synced.
+    /// Their replies would wait for the quorum anyway.
     private boolean awaitsFirstCommit(long nowNanos) {
         return core.isNewMaster(nowNanos) && core.replyGate().hasCommittedNothing();
     }
 
-    /// Whether requests postponed for the replica set, a load or the disk must keep waiting.
+    /// Whether requests that were postponed by a change of master, an RDB load, or lagging replicas or AOF writes
+    /// must keep waiting.
     boolean parks(long nowNanos) {
         if (journal.isCongested() || load.isBrief() || awaitsReplicas(nowNanos)) {
             return true;

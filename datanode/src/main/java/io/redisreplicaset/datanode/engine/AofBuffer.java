@@ -107,7 +107,7 @@ public final class AofBuffer {
             recount();
             position++;
             if (isOfClient) {
-                // The write must reach the disk, which first requires a new base file.
+                // Memory now has a client's write that the disk lacks, so the AOF on disk must no longer be preferred.
                 diskOutranksMemory.accept(false);
             }
             if (isOfClient && (holdsReplies || isCongested())) {
@@ -217,7 +217,7 @@ public final class AofBuffer {
         stampsTime = wanted;
     }
 
-    /// Whether the replies that follow a change wait for [ReplyGate#journaled].
+    /// Sets whether the reply to a write is held until [ReplyGate#journaled] reports that the write is in the AOF.
     public void holdsReplies(boolean wanted) {
         holdsReplies = wanted;
     }

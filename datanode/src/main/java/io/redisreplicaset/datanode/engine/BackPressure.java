@@ -3,8 +3,8 @@ package io.redisreplicaset.datanode.engine;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.replication.ReplicationStream;
 
-/// The offset at which clients' writes wait for the replicas. Replication moves it once in each event-loop iteration,
-/// so a command pays one comparison.
+/// Throttles client writes when replicas lag: writes wait once the replication offset reaches a limit. The limit is
+/// updated once per event-loop iteration, so the check costs a command one comparison.
 public final class BackPressure {
     private final ReplicationStream stream;
     private long limitOffset = Long.MAX_VALUE;
@@ -29,7 +29,7 @@ public final class BackPressure {
         return isAtLimit() && !refuses;
     }
 
-    /// @throws ErrorReply writes are refused
+    /// @throws ErrorReply -NOREPLICAS, if the replicas have stalled for so long that writes are rejected
     void requireProgress() {
         if (refuses) {
             throw new ErrorReply("NOREPLICAS Too many writes are waiting for a quorum, and none was committed within"

@@ -92,7 +92,7 @@ final class BlockedClients {
         return core.keyspace().database(place.database()).find(place.key().bytes()) != null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // compares waits by identity on purpose
+    @SuppressWarnings("ReferenceEquality") // the same BlockReason instance means that the client is still blocked
     private void retry(Client client, BlockingKeys.DatabaseKey place) {
         deadlines.remove(client);
         BlockReason.ForKeys wait = client.retry(place.key());
@@ -122,7 +122,9 @@ final class BlockedClients {
         client.running(reply);
     }
 
-    /// @param revealsData the reply depends on the data, and so waits for the commit of earlier writes
+    /// Sends the reply of a client that was blocked on keys, and schedules its remaining requests.
+    ///
+    /// @param revealsData the reply depends on the data, and so waits until a quorum has all earlier writes
     private void end(Client client, boolean revealsData) {
         client.stopped();
         client.interacted(dispatcher.nowMillis());

@@ -12,7 +12,7 @@ public record BufferLimits(long heapBytes, long bufferBytes, boolean knowsJvmLim
     /// Slightly below Java's maximum array size, so that small replies still fit after the largest one.
     private static final int MAX_REPLY_BYTES = Integer.MAX_VALUE - (64 << 20);
 
-    /// A request may always propagate this many bytes, however short memory is.
+    /// The lowest limit on the bytes that one script or transaction may replicate, however short memory is.
     private static final long MIN_CHANGES_BYTES = 128 << 10;
 
     private static final long MIN_ELEMENTS_BYTES = 1 << 20;
@@ -23,7 +23,7 @@ public record BufferLimits(long heapBytes, long bufferBytes, boolean knowsJvmLim
     public BufferLimits {
         if (knowsJvmLimits && (heapBytes <= 0 || bufferBytes <= 0)) {
             throw new IllegalArgumentException(
-                    "wanted a heap and buffers, got " + heapBytes + " and " + bufferBytes + " bytes");
+                    "heapBytes and bufferBytes must be positive, got " + heapBytes + " and " + bufferBytes + " bytes");
         }
     }
 
@@ -81,8 +81,8 @@ public record BufferLimits(long heapBytes, long bufferBytes, boolean knowsJvmLim
         return knowsJvmLimits ? Math.max(MIN_CHANGES_BYTES, Math.min(heapBytes, bufferBytes) / 2) : Long.MAX_VALUE;
     }
 
-    /// The heap limit for propagated writes, reduced if pending requests use `waitingBytes`: they cannot both take half
-    /// the heap.
+    /// The heap limit for the replicated writes of one script or transaction, lowered when pending requests already
+    /// use `waitingBytes`, so that the two together cannot fill the heap.
     long changesBytes(long waitingBytes) {
         long crowding = Math.max(0, waitingBytes - heapBytes / 4) / 2 * 3;
         return Math.max(MIN_CHANGES_BYTES, changesBytes() - crowding);

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Only the main thread writes; any thread may read. Writes are opaque, so they cost no memory fence, and the times
 /// come from clock readings that the event loop takes anyway.
 public final class BusyClock {
-    /// A shorter iteration does not count as busy.
+    /// An event-loop iteration shorter than this is not reported as busy time.
     public static final long MIN_BUSY_MILLIS = 100;
 
     private static final long IDLE = Long.MAX_VALUE;
@@ -34,7 +34,8 @@ public final class BusyClock {
         }
     }
 
-    /// Called on the main thread, possibly in the middle of a request.
+    /// Notified when the main thread serves connections again after a long gap. Called on the main thread, possibly
+    /// in the middle of a request.
     public interface Listener {
         /// The main thread has read no socket and sent no heartbeat for `absentNanos`.
         void returned(long absentNanos, long nowNanos);
@@ -57,7 +58,9 @@ public final class BusyClock {
         absentSinceNanos.setOpaque(nowNanos);
     }
 
-    /// @return how long the iteration was busy; 0 if it was not
+    /// Ends the timing of an event-loop iteration.
+    ///
+    /// @return its duration in milliseconds; 0 if it was too short to count as busy
     long end(long nowNanos) {
         long millis = millisSince(beganNanos, nowNanos);
         markResponsive(nowNanos);

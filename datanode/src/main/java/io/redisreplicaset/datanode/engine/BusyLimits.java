@@ -86,7 +86,8 @@ public record BusyLimits(long busyMillis, long detectionMillis) {
         return standing.stalledMillis() >= stallMillis() ? Optional.of(Kill.STALL) : Optional.empty();
     }
 
-    /// Whether the killed script itself used at least half the time limit, rather than an earlier script.
+    /// Whether the killed script is to blame: it ran for at least half the time limit itself. Earlier scripts in
+    /// the same request count towards the limit too.
     boolean causedTimeout(Kill kill, long ownMillis) {
         return switch (kill) {
             case TIMEOUT, REPLACED, NO_SUCCESSOR -> ownMillis >= busyMillis / 2;

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /// Enforces `maxmemory-clients` by disconnecting the clients that use the most memory. Also evicts clients under
 /// [MemoryPressure]; `CLIENT NO-EVICT` clients are then evicted last instead of never.
 final class ClientEviction implements MemoryPressure.Clients {
-    /// A smaller limit would evict every client, including the one that tries to raise it.
+    /// The floor for `maxmemory-clients`. A lower limit would evict every client, even the one that tries to raise it.
     private static final long MIN_BYTES = 128 * 1024;
 
     private static final long STALLED_UPLOAD_MILLIS = 5000;

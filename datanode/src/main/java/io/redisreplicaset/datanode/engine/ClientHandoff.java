@@ -46,7 +46,7 @@ final class ClientHandoff {
                 core.replyGate().transferable(core.stream().offset());
         List<Client> leaving = core.clients().all().stream()
                 .filter(client -> canHandOff(client) && !redirectTargets.contains(client.id()))
-                // A held reply depends on an uncommitted write, which this node can no longer commit.
+                // Skip clients whose replies still wait for a quorum: this node can no longer confirm their writes.
                 .filter(client -> client.heldBytes() == 0 || held.containsKey(client))
                 // The next master accepts a few clients at a time, so idle ones go last.
                 .sorted(Comparator.comparing(ClientHandoff::isIdle))
@@ -60,7 +60,7 @@ final class ClientHandoff {
             }
         }
         core.pubSub().recent().forget();
-        core.log().notice("Clients that are carried over to the next master: " + carried);
+        core.log().notice("Clients handed off to the next master: " + carried);
     }
 
     private static boolean canHandOff(Client client) {
@@ -121,7 +121,7 @@ final class ClientHandoff {
         try {
             SerializedSession.restore(node, client, state, core);
         } catch (ErrorReply refused) {
-            core.log().verbose("Client id=" + client.id() + " can't be carried over: " + refused.text());
+            core.log().verbose("Client id=" + client.id() + " can't be restored after handoff: " + refused.text());
             client.closeAfterReply();
             RespWriter finalReply = new RespWriter(256);
             finalReply.error(

@@ -107,8 +107,8 @@ final class CommandFailures {
         in.propagateNothing();
         if (node.replication().producesStream()) {
             node.control()
-                    .log("== CRITICAL == '" + in.spec().name() + "' has failed when it had changed data already: '"
-                            + error + "'. All replicas have to copy the data anew");
+                    .log("== CRITICAL == '" + in.spec().name() + "' failed after it had changed data: '"
+                            + error + "'. Forcing a full sync of all replicas");
             node.replication().forceFullSync();
         }
     }

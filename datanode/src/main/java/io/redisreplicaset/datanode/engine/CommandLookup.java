@@ -65,7 +65,7 @@ final class CommandLookup {
         node.control()
                 .log("An HTTP request was sent to this port by "
                         + client.connection().remoteAddress()
-                        + ": somebody may be trying to send commands by way of a browser. The connection is closed");
+                        + ": possible cross-protocol attack through a browser. Closing the connection");
         client.closeAfterReply();
         client.connection().close();
     }

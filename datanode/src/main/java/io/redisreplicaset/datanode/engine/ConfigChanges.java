@@ -49,7 +49,7 @@ public final class ConfigChanges implements ConfigControl {
     private final Map<Directive<?>, Reaction> reactions = new HashMap<>();
     private final Set<Directive<?>> reactToOldValue = new HashSet<>();
 
-    /// Null on a standalone node.
+    /// The restrictions on CONFIG SET for a replica set member; null on a standalone node.
     private @Nullable MemberSettings member;
 
     /// Applies the settings of the engine's core.
@@ -103,7 +103,7 @@ public final class ConfigChanges implements ConfigControl {
     /// Registers a callback for later changes only. Use [#applyAndWatch] unless the initial value is applied elsewhere.
     public void onChange(Directive<?> directive, Reaction reaction) {
         if (reactions.putIfAbsent(directive, reaction) != null) {
-            throw new IllegalStateException("something is done already when " + directive.name() + " changes");
+            throw new IllegalStateException("a change callback is already registered for " + directive.name());
         }
     }
 
@@ -120,7 +120,7 @@ public final class ConfigChanges implements ConfigControl {
         onChange(Directives.REPLICA_READ_ONLY, () -> {
             if (!core.settings().isOn(Directives.REPLICA_READ_ONLY)) {
                 throw new ConfigException(
-                        "this node is a member of a set, whose replicas hold what their master holds");
+                        "this node is a member of a set, whose replicas must hold the same data as the master");
             }
         });
     }
@@ -129,7 +129,7 @@ public final class ConfigChanges implements ConfigControl {
         boolean isMember = !core.settings().get(Directives.REPLICASET_ID).isEmpty();
         if (isMember && !core.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)) {
             throw new ConfigException(
-                    "replica-ignore-maxmemory must be yes in a set, whose replicas hold what their master holds");
+                    "replica-ignore-maxmemory must be yes in a set, whose replicas must hold the same" + " data as the master");
         }
     }
 
@@ -141,7 +141,7 @@ public final class ConfigChanges implements ConfigControl {
 
     private static void requireFits(long wanted, long max) throws ConfigException {
         if (wanted > max) {
-            throw new ConfigException("this process has the memory for at most " + max + " bytes, got " + wanted);
+            throw new ConfigException("the memory limit allows at most " + max + " bytes, got " + wanted);
         }
     }
 
@@ -228,7 +228,7 @@ public final class ConfigChanges implements ConfigControl {
                 };
         };
         if (!isAllowed) {
-            // The spec cannot enable protected settings, so a member's error names the alternative.
+            // A RedisReplicaSet cannot enable protected settings, so prefer an error that says what to do instead.
             if (member != null) {
                 member.requireChangeable(directive);
             }
@@ -270,7 +270,7 @@ public final class ConfigChanges implements ConfigControl {
                     reaction.changed();
                 } catch (ConfigException refused) {
                     core.log()
-                            .warning("CONFIG SET can't take back '"
+                            .warning("CONFIG SET can't roll back '"
                                     + change.directive().name() + "': " + refused.getMessage());
                 }
             }

@@ -57,8 +57,8 @@ public final class ConnectionLimit {
         return isMember && (!areReservedSlotsFull() || refuseOldestOverLimit());
     }
 
-    /// Near the limit, closes the older half of the unauthenticated connections, so that a flood causes few client
-    /// scans.
+    /// Near `maxclients`, closes the older half of the unauthenticated connections. Closing many at once keeps a
+    /// connection flood from triggering a scan of all clients on every accept.
     private void closeAnonymousIfCrowded() {
         long crowd = core.settings().whole(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
         if (core.clients().size() < crowd || !core.access().needsLogin()) {
@@ -78,8 +78,8 @@ public final class ConnectionLimit {
         }
     }
 
-    /// Whether all reserved slots are in use. Clients that predate a lower `maxclients` stay connected without using
-    /// one, so this must scan the clients, but only when they exceed the limit.
+    /// Whether all slots reserved above `maxclients` are in use. The client count alone cannot show this, because
+    /// ordinary clients stay connected when `maxclients` is lowered.
     private boolean areReservedSlotsFull() {
         long all = core.settings().whole(Directives.MAX_CLIENTS) + RESERVED_SLOTS;
         return core.clients().size() >= all
@@ -99,7 +99,7 @@ public final class ConnectionLimit {
         return first.isPresent();
     }
 
-    /// Call before adding the client to the registry.
+    /// Records a new connection that exceeds `maxclients`. Call before adding it to the client registry.
     void connecting(Client client) {
         if (isReached()) {
             overLimitClients.add(client);

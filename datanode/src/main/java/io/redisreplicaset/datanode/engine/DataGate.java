@@ -22,7 +22,7 @@ public interface DataGate {
     /// Whether replies are held until a quorum has the writes that they depend on.
     boolean holdsReplies();
 
-    /// Empty on a standalone data node.
+    /// The membership state used to supervise a long script; empty on a standalone data node.
     default Optional<ScriptMember> scriptMember() {
         return Optional.empty();
     }

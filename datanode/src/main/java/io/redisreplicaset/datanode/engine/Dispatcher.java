@@ -47,7 +47,8 @@ final class Dispatcher {
 
     private Burst burst;
 
-    /// True while no connection is being read. Only then can a long script yield to other clients.
+    /// True during end-of-iteration work, when no socket is being read. Only then can a long script re-enter the
+    /// event loop to serve other clients.
     private boolean isBetweenIterations;
 
     /// True while a script has yielded to serve other clients.
@@ -322,7 +323,7 @@ final class Dispatcher {
         }
     }
 
-    /// See [RequestProgress#scriptBegins].
+    /// Records the start of a script, and returns when the first script of the current request began.
     long scriptBegins(long nowNanos) {
         return progress.scriptBegins(nowNanos);
     }
@@ -390,7 +391,7 @@ final class Dispatcher {
         node.stats().commandsProcessed++;
         int replyMark = reply.length();
         try {
-            // Check all writes: even EXPIRE and RENAME allocate temporarily.
+            // Check memory for every write, not only DENYOOM ones: even EXPIRE and RENAME allocate temporarily.
             if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
                 throw ErrorReply.memoryRefused();
             }
@@ -409,8 +410,9 @@ final class Dispatcher {
         finish(client, spec, request, in);
     }
 
-    /// A read stops once its reply passes the hard limit at which its client is closed anyway. A write always finishes,
-    /// and pushes that follow the reply are not bound by that limit.
+    /// Runs the command's handler. A read is aborted once its reply exceeds the hard output buffer limit, since its
+    /// client will be disconnected anyway. Writes always finish, and later push messages are not subject to this
+    /// cap.
     private void run(CommandHandler handler, Invocation in, RespWriter reply) {
         boolean mayBeGivenUp =
                 in.spec().has(CommandFlag.READONLY) && !in.equals(scripted) && !burst.muted.isDiscarded(reply);
@@ -448,7 +450,8 @@ final class Dispatcher {
             if (!servesDuringScript && (in.dirty() > 0 || propagation.hasGathered())) {
                 progress.changed();
             }
-            // PFCOUNT is not a write: updating its cache does not make a replicated key expire locally.
+            // On a writable replica, keys written by its own clients must expire locally. The WRITE check excludes
+            // PFCOUNT, which only updates its cached cardinality.
             if (in.dirty() > 0
                     && spec.has(CommandFlag.WRITE)
                     && node.replication().isReplica()) {

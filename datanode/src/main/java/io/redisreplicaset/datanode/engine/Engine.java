@@ -155,7 +155,8 @@ public final class Engine {
         replies = ofTheScript;
     }
 
-    /// Runs the part of [#endOfIteration] that replica set membership needs. It does not touch the keyspace.
+    /// Keeps heartbeats, replication and coordinator requests going during a long script, by running the part of
+    /// [#endOfIteration] that does not touch the keyspace.
     private void serveSetDuringScript() {
         long now = core.clock().nanos();
         core.busy().markResponsive(now);
@@ -489,7 +490,7 @@ public final class Engine {
         }
     }
 
-    /// See [ClientHandoff#receive].
+    /// Restores the session of a client that the old master handed off in a switchover: see [ClientHandoff#receive].
     public void receive(Client client, byte[] state) {
         clientHandoff.receive(client, state);
     }

@@ -228,7 +228,7 @@ public final class EngineCore {
         return stream;
     }
 
-    /// Checks the propagation budget before a script or transaction writes again.
+    /// Checks that a script or transaction has heap left to buffer another write for replication and the AOF.
     ///
     /// @throws ErrorReply its earlier writes have used up the budget
     void requirePropagationBudget() {

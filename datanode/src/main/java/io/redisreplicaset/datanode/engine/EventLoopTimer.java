@@ -8,7 +8,8 @@ import io.redisreplicaset.datanode.command.NodeStats;
 /// GC pauses and page faults count, but waiting for a CPU does not. If clients stall for longer than this figure, the
 /// machine is overloaded, not the data node.
 final class EventLoopTimer {
-    /// How long a reading of the CPU wait time is reused. The result may be too low by this much.
+    /// How long a sample of the main thread's CPU run-queue wait is reused. The reported iteration time may be too
+    /// low by this much.
     private static final long READING_LASTS_NANOS = 2_000_000;
 
     private final Clock clock;
@@ -45,7 +46,9 @@ final class EventLoopTimer {
         return beganNanos;
     }
 
-    /// @return the current time
+    /// Stops timing the event-loop iteration, and records it if it is the longest so far.
+    ///
+    /// @return the current monotonic time
     long end() {
         isInIteration = false;
         long took = clock.nanos() - beganNanos;

@@ -51,7 +51,7 @@ final class Eviction {
         this.deletions = new ServerDeletions(core);
         this.clock = core.clock();
         this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(core, parts, pause);
-        // The secure generator would take most of the time of an eviction.
+        // Sample keys with a fast generator: SecureRandom would dominate the cost of an eviction.
         this.pool = new EvictionPool(
                 core.keyspace(), new SplittableRandom(core.clock().nanos()));
     }

@@ -35,7 +35,8 @@ final class Expiry implements KeyLookup, InfoSource {
     /// The maximum number of expired hash fields that a lookup deletes. It is small because a client is waiting.
     private static final int FIELDS_PER_LOOKUP = 20;
 
-    /// Once a request has buffered this much for propagation, it leaves optional deletions to active expiry.
+    /// Once a request has buffered this many bytes for replication, its reads stop deleting the expired keys that
+    /// they find, and leave them to the active expire cycle.
     private static final long MAX_LAZY_EXPIRY_BYTES = 2 << 20;
 
     /// Active expiry stays on a database while a round finds more than this many expired keys.
@@ -185,7 +186,8 @@ final class Expiry implements KeyLookup, InfoSource {
         return isLiving;
     }
 
-    /// Whether the request may do more optional expiry. Most of its propagation budget is kept for its own writes.
+    /// Whether the request may delete more expired data on lookup. Each deletion is buffered for replication, and
+    /// most of that buffer is kept for the request's own writes.
     private boolean hasLazyExpiryBudget(Invocation in) {
         return propagation.gatheredBytes() < MAX_LAZY_EXPIRY_BYTES && in.node().heapBudgetBytes() > 0;
     }
@@ -195,7 +197,7 @@ final class Expiry implements KeyLookup, InfoSource {
     private static void requireBudget(Invocation in, Lookup lookup) {
         if (lookup == Lookup.SOURCE_OF_WRITE && in.node().heapBudgetBytes() < 0) {
             throw new ErrorReply("OOM '" + in.spec().name()
-                    + "' meets more expired keys or fields than this node can tell its replicas at once: try again");
+                    + "' found more expired keys or fields than this node can delete and replicate in " + "one command: try again");
         }
     }
 

@@ -45,8 +45,9 @@ final class FreeHeap {
         return isFree(bytes);
     }
 
-    /// Like `has`, but also checks small requests, which add up. Thousands may be rejected in a row, so after a futile
-    /// GC they trigger no other for one second.
+    /// Whether the heap has space for `bytes` of client requests. Small sizes are checked too, since they add up.
+    /// After a GC that freed too little, they trigger no other for one second, because thousands may be rejected in
+    /// a row.
     boolean hasForRequests(long bytes, long nowNanos) {
         if (bytes > LARGE_BYTES) {
             return has(bytes);

@@ -46,7 +46,7 @@ public final class Functions implements FunctionControl {
         whileRunning = task;
     }
 
-    /// Created lazily, because many nodes never load a library.
+    /// The Lua engine for functions. Created lazily, because many nodes never load a library.
     FunctionEngine engine() {
         FunctionEngine present = engine;
         if (present == null) {
@@ -141,7 +141,7 @@ public final class Functions implements FunctionControl {
         try {
             engine().load(source, into, replaces);
         } catch (ScriptFailure refused) {
-            throw new RdbFormatException(offset, "libraries of functions that can be loaded", refused.text());
+            throw new RdbFormatException(offset, "a loadable function library", refused.text());
         } finally {
             isLoading = false;
         }

@@ -4,11 +4,12 @@ import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
 import java.util.List;
 
-/// Disconnects the clients of an isolated master that send no command, and so would never see an error.
+/// On a master that is cut off from the majority, disconnects the clients that only listen, and so would never see an
+/// error.
 ///
-/// Subscribers and blocked clients would miss what a successor publishes or pushes, and a client-side cache would never
-/// be invalidated. `SUBSCRIBE` itself is not refused: libraries subscribe again after a reconnect, but not after an
-/// error reply.
+/// Subscribers and blocked clients would miss what a new master publishes or pushes, and a client-side cache would
+/// never be invalidated. `SUBSCRIBE` itself is not refused: libraries subscribe again after a reconnect, but not after
+/// an error reply.
 final class IsolatedClients {
     /// The check interval. It also limits the reconnect rate of a subscriber that keeps returning to this data node.
     private static final long PERIOD_NANOS = 1_000_000_000L;

@@ -49,6 +49,6 @@ public final class LoadProgress {
         if (!blockReason.isEmpty()) {
             return blockReason;
         }
-        return percent == ALL ? "a copy of the data is awaited" : percent / STEP * STEP + " % of the data is loaded";
+        return percent == ALL ? "waiting for a full sync" : percent / STEP * STEP + " % of the data is loaded";
     }
 }

@@ -45,7 +45,8 @@ public record MemoryBudget(
     /// A command may exceed `maxmemory` by 1/16 of the limit, which is more than the largest value.
     private static final int OVERSHOOT_DIVISOR = 16;
 
-    /// Subtracted from a shared machine's memory, like the heap and the buffers, for the default `maxmemory`.
+    /// Outside a container, this much of the machine's memory is set aside, in addition to the Java heap and
+    /// network buffers, when computing the default `maxmemory`.
     private static final long MACHINE_RESERVE_BYTES = 96 * MIB;
 
     private static final long MAX_MARGIN_BYTES = 8 * MIB;
@@ -54,7 +55,8 @@ public record MemoryBudget(
         return of(limitBytes, true, Long.MAX_VALUE);
     }
 
-    /// Other processes share a machine, so the default `maxmemory` is less than half of it.
+    /// The budget without a container limit. Other processes share the machine, so the default `maxmemory` is less
+    /// than half of its memory.
     public static MemoryBudget ofMachine(long machineBytes, BufferLimits buffers) {
         long rest = machineBytes - buffers.heapBytes() - buffers.bufferBytes() - MACHINE_RESERVE_BYTES;
         return of(machineBytes, false, Math.max(rest, machineBytes / 8) / 4 * 3);

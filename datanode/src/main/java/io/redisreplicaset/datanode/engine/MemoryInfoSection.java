@@ -86,7 +86,7 @@ final class MemoryInfoSection {
         return String.format(Locale.ROOT, "%.2f%%", percent);
     }
 
-    /// `512B`, `1.50K`, `2.00M` …
+    /// Formats a byte count for the `*_human` fields of INFO: `512B`, `1.50K`, `2.00M`.
     static String human(long bytes) {
         if (bytes < UNIT) {
             return bytes + "B";

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryPressure implements Memory.Guard {
     private static final long MEASURE_NANOS = 1_000_000;
 
-    /// Smaller allocations may use the budget's margin.
+    /// An allocation of this size or more must leave the memory budget's safety margin free; a smaller one may use it.
     private static final long LARGE_BYTES = 256 * 1024;
 
-    /// Larger than the input that a client can buffer while the [WriteThrottle] holds it.
+    /// Clients with buffers of this size are disconnected first when memory is short. It exceeds the input that a
+    /// well-behaved client can accumulate while the [WriteThrottle] delays it.
     private static final long LARGE_CLIENT_BYTES = 2L * Connection.MAX_BYTES_AHEAD;
 
     private static final long SMALL_CLIENT_BYTES = 16 * 1024;
@@ -156,7 +157,8 @@ public final class MemoryPressure implements Memory.Guard {
             return null;
         }
         SharedBytes bytes = allocateForClient(length);
-        // Otherwise stuck clients could block all large writes, without ever exhausting the budget.
+        // If memory is short, disconnect clients that have stopped reading or uploading, and retry. Their buffers could
+        // otherwise block all large writes without ever exhausting the budget.
         return bytes == null && clients.closeLargestStuck(length, LARGE_CLIENT_BYTES) && reclaim(length, true)
                 ? allocateForClient(length)
                 : bytes;
@@ -180,15 +182,17 @@ public final class MemoryPressure implements Memory.Guard {
         if (isForced) {
             nextForcedNanos = clock.nanos() + FORCED_PAUSE_NANOS;
         }
-        // A stream of large requests must not keep every full sync from finishing.
+        // As a last resort, abort the running snapshot. A large request may not abort one that is already a retry, or a
+        // series of them could keep every full sync from finishing.
         return reclaim(wanted, isForced) || (!(isLarge && memory.isSnapshotRetry()) && endSnapshotFor(wanted));
     }
 
     // ------------------------------------------------------------------ the replication stream and the AOF
 
-    /// Must be called between commands.
+    /// Allocates off-heap memory for a large argument from the replication stream or the AOF, disconnecting clients
+    /// if needed. Must be called between commands.
     ///
-    /// @return null only if the data itself leaves no memory for it
+    /// @return null only if the data set itself leaves no memory for it
     public @Nullable SharedBytes allocateForStream(int length) {
         return obtainForStream(length) ? allocate(length) : null;
     }

@@ -61,7 +61,8 @@ final class MemoryReclaimer {
         }
     }
 
-    /// False during a snapshot: freed memory would count against its budget, and it needs free pages for copy-on-write.
+    /// Whether there is memory to free or defragment. False during a snapshot, because freed memory would count
+    /// against the snapshot's budget, and copy-on-write needs the free pages.
     boolean hasWork() {
         return !keyspace.memory().hasSnapshot()
                 && (isFreeing() || keyspace.memory().needsPurge());

@@ -56,7 +56,8 @@ public final class MemoryUse {
         return budget;
     }
 
-    /// Unused capacity at the end of large values may exceed `maxmemory` by 1% of the memory limit.
+    /// The normal limit on the defragmented size of the data set: the largest safe `maxmemory`, plus 1% of the
+    /// memory limit for unused capacity at the end of large values.
     private long usualCompactedBytes() {
         return budget.maxDataBytes() + budget.limitBytes() / 100;
     }
@@ -77,7 +78,8 @@ public final class MemoryUse {
         return Math.min(maxOf(memory.capacity()), budget.maxMemoryFor(maxMemory));
     }
 
-    /// The `maxmemory` that all members of the set have. It bounds a full sync even if a client lowers this node's.
+    /// Records the `maxmemory` configured for the whole replica set. Full syncs are checked against it even if
+    /// CONFIG SET has lowered this node's value.
     void configuredMaxMemory(long maxMemory) {
         configuredMaxMemory = OptionalLong.of(maxMemory);
     }
@@ -97,7 +99,7 @@ public final class MemoryUse {
         long max = maxOf(memory.capacity());
         if (configured > max && (!budget.isContainer() || budget.maxDataBytes() > max)) {
             throw new ConfigException(
-                    "this node was started for at most " + max + " bytes of data: start it with that maxmemory");
+                    "this node reserved address space for at most " + max + " bytes of data: restart it with the new maxmemory");
         }
         budget(budget);
     }
@@ -122,8 +124,8 @@ public final class MemoryUse {
         return budget.isContainer() ? budget.limitBytes() : 0;
     }
 
-    /// Whether commands that add data are refused. It stays true until 1 % is free, since the buffers of a refused
-    /// client count as used memory only while it sends.
+    /// Whether writes are being rejected with -OOM. It stays true until 1% of `maxmemory` is free; otherwise it
+    /// would flap, because a rejected client's buffers count as used memory only while it sends.
     public boolean isFull() {
         return isFull && isNearLimit();
     }
@@ -192,7 +194,8 @@ public final class MemoryUse {
         maxCompactedBytes = affordableDataBytes();
     }
 
-    /// Subtracts the low-water mark twice: the second one allows for unavoidable fragmentation.
+    /// The data size that fits beside the process's other memory. The low-water mark is subtracted twice: once to
+    /// stay free, and once for unavoidable fragmentation.
     private long affordableDataBytes() {
         return Math.min(usualCompactedBytes(), budget.usableBytes() - processBytes - 2 * budget.lowWaterBytes());
     }

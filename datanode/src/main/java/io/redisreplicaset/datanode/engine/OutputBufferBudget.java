@@ -20,7 +20,8 @@ public final class OutputBufferBudget {
     /// All clients are throttled once replies held for a quorum exceed 1/4 of the budget.
     private static final int HELD_DIVISOR = 4;
 
-    /// Enforcement frees an extra 1/16 of the budget, so that the next reply does not scan all clients again.
+    /// When total client output exceeds the budget, clients are disconnected until 1/16 of it is free, so that the
+    /// next reply does not trigger another scan of all clients.
     private static final int SPARE_DIVISOR = 16;
 
     private static final int SMALL_REPLY_BYTES = 1024;
@@ -122,7 +123,7 @@ public final class OutputBufferBudget {
             log.warning(
                     "Client id=" + client.id() + " addr=" + client.connection().remoteAddress()
                             + " closed for overcoming of output buffer limits: " + share.bytes
-                            + " bytes wait for it, and all clients together may take " + max);
+                            + " bytes are pending, and the limit for all clients is " + max);
         }
         gate.drop(client);
     }

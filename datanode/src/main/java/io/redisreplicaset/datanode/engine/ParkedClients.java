@@ -55,7 +55,7 @@ final class ParkedClients {
         this.service = service;
     }
 
-    /// @param client has just been parked
+    /// Registers a client whose request must wait, in the queue for its block reason.
     void add(Client client) {
         switch (client.blockReason()) {
             case BlockReason.ForAcks acks -> forAcks.add(client, acks);
@@ -86,7 +86,8 @@ final class ParkedClients {
         }
     }
 
-    /// During a script, replies to the coordinator once an epoch promise is on disk.
+    /// While a long script runs, answers coordinator commands whose disk write has finished, so that a failover can
+    /// proceed.
     ///
     /// @param refusesClients also run the requests that wait for the script; most get `-BUSY`
     void serveDuringScript(boolean refusesClients, long nowNanos) {
@@ -132,7 +133,7 @@ final class ParkedClients {
             }
             case BlockReason.ForShutdown() -> answerShutdown(client);
             case BlockReason.ForAcks _, BlockReason.ForKeys _ ->
-                throw new IllegalStateException("client " + client.id() + " is not among those who wait as it does");
+                throw new IllegalStateException("client " + client.id() + " is in the wrong wait queue for its block reason");
         }
     }
 

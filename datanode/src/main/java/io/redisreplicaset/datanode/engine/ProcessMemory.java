@@ -5,7 +5,7 @@ public interface ProcessMemory {
     /// Reports no usage, for an engine that shares its process.
     ProcessMemory NONE = () -> 0;
 
-    /// Cheap enough to call every millisecond.
+    /// The bytes in use outside the data store. Cheap enough to call every millisecond.
     long usedBytes();
 
     /// Growth since the last [#shrink], which is probably garbage.

@@ -56,8 +56,8 @@ public final class Propagation {
         skipsJournal = toJournal;
     }
 
-    /// Keeps the stream open for a request that had already written when this master was demoted. An election may rely
-    /// on this node, so its data must match its replication stream.
+    /// Sets whether the current request's writes still go to the replication stream although this master was
+    /// demoted after the first of them. A failover may promote this node, so its data must match its stream.
     void staysOpen(boolean wanted) {
         staysOpen = wanted;
     }

@@ -93,7 +93,7 @@ final class PropagationBuffer {
 
     private void requireNothingBorrowed() {
         if (borrowed != null) {
-            throw new IllegalStateException("a change would enter the history before the one that it follows");
+            throw new IllegalStateException("cannot add a command after addBorrowed(): it would be replicated out of order");
         }
     }
 

@@ -101,8 +101,8 @@ public final class ReplicationLineage {
         history = ReplicationHistory.startingWith(freshId());
     }
 
-    /// Forces a SELECT for a replica that starts reading here. A relayed stream must not be changed, so in that case
-    /// the RDB carries the selected database.
+    /// Called when a new replica starts reading the stream: forces a SELECT before the next write. A replica must
+    /// forward its upstream's stream unchanged, so there the RDB carries the selected database instead.
     public void streamIsJoined() {
         if (!isUpstreams) {
             propagation.forgetDatabase();
@@ -162,7 +162,7 @@ public final class ReplicationLineage {
     /// loaded one as its previous id, because a crash may have lost later writes under the old id.
     public void loaded(ReplicationPosition position, boolean isMaster) {
         history = ReplicationHistory.startingWith(position.replicationId());
-        stream.disableBacklog(); // left over from an earlier load attempt that ran out of memory
+        stream.disableBacklog(); // an earlier load that ran out of memory may have left a backlog
         stream.restartAt(position.offset());
         upstreamDatabase = position.streamDatabase();
         isUpstreams = true;

@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 public record ReplicationPosition(ReplicationId replicationId, long offset, int streamDatabase) {
     public ReplicationPosition {
         if (offset < 0 || streamDatabase < 0) {
-            throw new IllegalArgumentException("place in a history: wanted an offset and a database from 0 up, got "
+            throw new IllegalArgumentException("replication position: offset and database must not be negative, got "
                     + offset + " and " + streamDatabase);
         }
     }

@@ -43,7 +43,7 @@ public final class ReplyGate {
         final long bytes;
         final long position;
 
-        /// Whether it answers a command that read or wrote data.
+        /// Whether this output is the reply to a command that read or wrote keys.
         boolean isDataReply;
 
         boolean hasAnnouncement;
@@ -108,7 +108,7 @@ public final class ReplyGate {
         return nowNanos < delayedUntilNanos ? maxDelayNanos : 0;
     }
 
-    /// Whether replies are held, and the marker of this epoch is not committed.
+    /// Whether replies wait for a quorum, and no quorum has acknowledged anything since this node became master.
     boolean hasCommittedNothing() {
         return isOn && committedOffset == 0;
     }
@@ -183,7 +183,8 @@ public final class ReplyGate {
         }
     }
 
-    /// Sentinel clients are exempt: they must get failover events even when nothing can be committed.
+    /// Whether the client's Pub/Sub messages wait for the write quorum. Sentinel clients are exempt: they must get
+    /// failover events even when there is no quorum.
     private boolean holdsAnnouncementsFor(Client client) {
         return isOn && announceableOffset != Long.MAX_VALUE && client.isOrdinary();
     }
@@ -231,7 +232,8 @@ public final class ReplyGate {
         }
     }
 
-    /// Releases output up to these offsets. They are equal on a master; `Long.MAX_VALUE` holds nothing.
+    /// Sends the held replies and push messages whose writes a quorum now has, up to the given replication offsets.
+    /// The two are equal on a master; `Long.MAX_VALUE` holds nothing back.
     public void committed(long forReplies, long forAnnouncements) {
         committedOffset = forReplies;
         announceableOffset = forAnnouncements;

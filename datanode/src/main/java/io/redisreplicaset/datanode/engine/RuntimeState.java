@@ -40,9 +40,9 @@ public final class RuntimeState {
         return events;
     }
 
-    /// Applies one record. Unknown names are ignored.
+    /// Applies one replicated change to the script cache or `notify-keyspace-events`. Unknown names are ignored.
     ///
-    /// @return whether the name is that of a state record
+    /// @return whether the name is known
     public boolean apply(String name, byte[] value) {
         switch (name) {
             case EVENTS -> events = parse(value);
@@ -56,7 +56,7 @@ public final class RuntimeState {
         return true;
     }
 
-    /// Produces the records that rebuild this state from an empty one.
+    /// Emits the name-value pairs that recreate the cached scripts and the `notify-keyspace-events` override.
     void forEachRecord(BiConsumer<String, byte[]> records) {
         if (events.isPresent()) {
             records.accept(EVENTS, render(events));
@@ -64,7 +64,7 @@ public final class RuntimeState {
         scripts.all().forEach(source -> records.accept(source.isLoaded() ? SCRIPT_LOAD : SCRIPT_EVAL, source.text()));
     }
 
-    /// The value of an [#EVENTS] record.
+    /// Encodes a `notify-keyspace-events` override as `<value>,<configured>` for [#EVENTS]; empty for no override.
     static byte[] render(Optional<EventsOverride> events) {
         return Ascii.bytes(events.map(set -> set.value + "," + set.configured).orElse(""));
     }

@@ -34,10 +34,10 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private BooleanSupplier isMaster = () -> false;
     private BooleanSupplier isStreamHeld = () -> true;
 
-    /// `notify-keyspace-events` in the profile, on the command line or by default.
+    /// `notify-keyspace-events` as set by the operator, the command line or the default, ignoring CONFIG SET.
     private String configuredEvents = "";
 
-    /// Whether `notify-keyspace-events` may need replicating: it may have changed, or a replica may lack the record.
+    /// Whether `notify-keyspace-events` may need replicating: it may have changed, or a replica may have missed it.
     private boolean eventsAreDue;
 
     private long evalWindowNanos;
@@ -67,17 +67,19 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         return isMaster.getAsBoolean();
     }
 
-    /// Whether a record may be appended for a command that already passed the admission checks for replicated commands.
+    /// Whether this master may replicate a script or setting change. Write pauses are not checked, because the
+    /// running command has already waited for them.
     private boolean mayAppend() {
         return replicatesChanges() && core.propagation().isOpen();
     }
 
-    /// Whether a record may be appended without prior admission checks, which also requires that writes are not paused.
+    /// Whether this master may replicate a script or setting change, and writes are not paused. For callers that
+    /// run even during a pause, such as timers and read-only scripts.
     private boolean mayAppendUnasked() {
         return mayAppend() && !isStreamHeld.getAsBoolean();
     }
 
-    /// The record is committed with the other changes of the running request.
+    /// Applies a script or setting change locally, and buffers it for replication with the running request's writes.
     private void append(int database, String name, byte[] value) {
         boolean _ = state.apply(name, value);
         core.propagation().gather(database, REPLCONF, GETACK, ANY, Ascii.bytes(name), value);
@@ -96,7 +98,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
-    /// Called after a profile is applied. A changed `notify-keyspace-events` replaces any CONFIG SET override.
+    /// Called after the operator has pushed its settings. A changed `notify-keyspace-events` replaces any CONFIG
+    /// SET override.
     public void eventsConfigured(String value) {
         if (!value.equals(configuredEvents)) {
             configuredEvents = value;
@@ -105,19 +108,20 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         }
     }
 
-    /// On promotion, a replicated override replaces this node's local CONFIG SET. Without one, the local value is
-    /// replicated.
+    /// On promotion, adopts the `notify-keyspace-events` that CONFIG SET gave the old master. If there is none,
+    /// this node keeps its own value and replicates it.
     public void promoted() {
         override().ifPresent(this::applyEvents);
         eventsAreDue = true;
     }
 
-    /// Schedules a resend of the events record, which the replica may have ignored while running an older release.
+    /// Schedules sending `notify-keyspace-events` down the replication stream again: the replica ignored it if it
+    /// was running an older release.
     public void replicaAttached() {
         eventsAreDue = true;
     }
 
-    /// Appends any pending `notify-keyspace-events` record. Call between requests.
+    /// Sends `notify-keyspace-events` down the replication stream if it is due. Call between requests.
     public void tick() {
         if (eventsAreDue && mayAppendUnasked()) {
             eventsAreDue = false;
@@ -141,12 +145,14 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
                 .map(EventsOverride::value);
     }
 
-    /// Applies the replicated value only if it changed, so that a local CONFIG SET on this replica lasts until then.
+    /// Adopts the master's `notify-keyspace-events`, but only when it changes, so that a CONFIG SET on this replica
+    /// lasts until then.
     private void followEvents(Optional<String> before) {
         if (!override().equals(before)) {
             applyEvents(override().orElse(configuredEvents));
         }
-        // During an import, the master may receive an override that is based on the source's configuration.
+        // Recheck on the next tick: a master that imports from an external server may have received a value that is
+        // based on that server's configuration.
         eventsAreDue = true;
     }
 
@@ -217,12 +223,13 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             if (name.equals(RuntimeState.SCRIPT_FLUSH)) {
                 in.node().scripts().cache().clear();
             }
-            // Write the record to the AOF, because after a restart replication resumes past it.
+            // Write this state change to the AOF too: after a restart, the master will not send it again.
             in.propagateAnyway();
         }
     }
 
-    /// Writes the state as aux fields. They come last, since a member reads only the first 64 KiB for the others.
+    /// Writes the cached scripts and `notify-keyspace-events` as RDB aux fields. They must follow all other aux
+    /// fields, because a member searches only the first 64 KiB for those.
     public void write(RdbWriter writer) {
         state.forEachRecord(writer::aux);
     }

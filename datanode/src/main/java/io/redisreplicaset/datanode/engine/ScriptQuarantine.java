@@ -25,7 +25,7 @@ final class ScriptQuarantine {
     /// The maximum number of quarantined calls; the oldest is dropped first.
     static final int MAX_CALLS = 128;
 
-    /// Each expired quarantine of the script multiplies the period by 4, at most this many times.
+    /// A script's ban is 4 times longer for each earlier ban that it has served, counting at most this many.
     private static final int MAX_ESCALATIONS = 4;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -44,7 +44,8 @@ final class ScriptQuarantine {
     /// A script that was recently killed after earlier scripts of its transaction had used up most of the time.
     private @Nullable Entry suspect;
 
-    /// Records such a kill. One can be bad luck, but the second means that the transaction is being retried.
+    /// Records that a script was killed after earlier scripts in its transaction had used most of the time limit.
+    /// Once can be bad luck; twice means that the transaction is being retried.
     ///
     /// @return whether the script should be quarantined
     boolean isRepeatedSuspect(ScriptCode code, long ranNanos, long nowNanos) {
@@ -113,7 +114,7 @@ final class ScriptQuarantine {
             }
             return HexFormat.of().formatHex(sha.digest());
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", missing);
         }
     }
 }

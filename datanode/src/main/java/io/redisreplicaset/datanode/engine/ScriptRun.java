@@ -98,7 +98,8 @@ final class ScriptRun implements ScriptHost {
 
     @Override
     public void call(Request request, RespWriter reply) {
-        // A loop over slow commands executes too few instructions for the periodic check.
+        // Check the time limits on each call: a loop over slow commands runs too few Lua instructions to trigger the
+        // periodic check.
         watch.check(this, lastCommandEndNanos);
         CommandSpec spec = dispatcher.lookup().known(request);
         if (spec == null) {
@@ -189,7 +190,8 @@ final class ScriptRun implements ScriptHost {
     @Override
     public void replicates(boolean toReplicas, boolean toFile) {
         if (in.node().membership().isMember()) {
-            // A write that only the master had would be acknowledged, and lost in a failover.
+            // Ignore redis.set_repl in a replica set: an unreplicated write would be acknowledged, then lost in a
+            // failover.
             return;
         }
         // Replicated writes always go to the AOF too, so that replicas need no full sync after a restart from it.

@@ -96,7 +96,8 @@ final class ScriptWatch {
         return kill == BusyLimits.Kill.REPLACED;
     }
 
-    /// The time of all scripts in the last one's request if it was killed for that; otherwise 0.
+    /// If the last script was killed because its request ran too long, the combined running time of that request's
+    /// scripts; otherwise 0.
     long excessiveRequestNanos() {
         if (kill == null) {
             return 0;

@@ -46,7 +46,7 @@ final class Scripts implements ScriptControl, InfoSource {
         core.functions().whileRunning(this::working);
     }
 
-    /// Created lazily, because many nodes never run a script.
+    /// The Lua engine for EVAL. Created lazily, because many nodes never run a script.
     private ScriptEngine engine() {
         ScriptEngine present = engine;
         if (present == null) {
@@ -119,8 +119,8 @@ final class Scripts implements ScriptControl, InfoSource {
         mayDebug = wanted;
     }
 
-    /// Checks a script's declared flags before it starts; a script without flags is checked per command. This repeats
-    /// admission, because the function may have been replaced since.
+    /// Checks a script's shebang flags against the node's state; a script without flags is checked per command. The
+    /// dispatcher has checked them already, but a function may have been replaced since.
     private void requireAllowed(ScriptCode code, boolean isReader) {
         boolean mayWrite = code.isDeclared() && !code.has(ScriptFlag.NO_WRITES);
         if (mayWrite && !code.has(ScriptFlag.ALLOW_OOM) && !admission.hadMemory()) {
@@ -176,7 +176,8 @@ final class Scripts implements ScriptControl, InfoSource {
         return watch.phase() != ScriptWatch.Phase.UNDISTURBED;
     }
 
-    /// Whether clients get `-BUSY`. Before that they wait for the end of the script.
+    /// Whether the running script has exceeded `busy-reply-threshold`, so that other clients get `-BUSY` instead of
+    /// waiting.
     boolean refusesClients() {
         return watch.phase() == ScriptWatch.Phase.REFUSES_CLIENTS;
     }

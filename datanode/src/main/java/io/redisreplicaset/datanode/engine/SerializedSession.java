@@ -109,19 +109,20 @@ final class SerializedSession {
         try {
             for (int at = 0; at < state.length; at += parser.consumed()) {
                 if (!parser.parse(state, at, state.length)) {
-                    throw new ErrorReply("ERR its state ends in the middle of a field");
+                    throw new ErrorReply("ERR session state ends in the middle of a field");
                 }
                 restored.take(parser.request());
             }
         } catch (RespProtocolException broken) {
-            throw new ErrorReply("ERR its state is malformed: " + broken.getMessage());
+            throw new ErrorReply("ERR session state is malformed: " + broken.getMessage());
         }
         if (client.lastWriteOffset() > core.masterSinceOffset()) {
-            // The client's last write was lost. It would not notice, and WAIT would count acks of unrelated writes.
-            throw new ErrorReply("ERR its last write has not come here");
+            // The client's last write did not reach this master. Disconnect it, or it would not notice the loss, and
+            // its WAIT would count acks of unrelated writes.
+            throw new ErrorReply("ERR the client's last write did not reach the new master");
         }
         if (!restored.held.isEmpty() && !core.succession().includes(restored.heldReplicationId, restored.heldOffset)) {
-            throw new ErrorReply("ERR messages were held for it whose writes have not come here");
+            throw new ErrorReply("ERR pending messages depend on writes that did not reach the new master");
         }
         restored.catchUp();
     }
@@ -134,7 +135,7 @@ final class SerializedSession {
         } else if (line.count() == 2) {
             set(line);
         } else {
-            throw new ErrorReply("ERR its state: wanted a field and a value, got " + line.count() + " words");
+            throw new ErrorReply("ERR session state: expected a field and a value, got " + line.count() + " arguments");
         }
     }
 
@@ -167,15 +168,15 @@ final class SerializedSession {
             case "held-offset" -> heldOffset = number(line, 0, Long.MAX_VALUE);
             case "held" -> held.add(line.bytes(1));
             case "multi" -> beginTransaction(line.is(1, "broken"));
-            // Unlike elsewhere, an unknown field is an error: the client may depend on that state.
-            default -> throw new ErrorReply("ERR its state has the unknown field '" + CommandLookup.nameIn(line) + "'");
+            // Reject unknown fields instead of skipping them: the client may depend on that session state.
+            default -> throw new ErrorReply("ERR session state has the unknown field '" + CommandLookup.nameIn(line) + "'");
         }
     }
 
     private static long number(Request line, long min, long max) {
         if (!line.isLong(1) || line.asLong(1) < min || line.asLong(1) > max) {
             throw new ErrorReply(
-                    "ERR " + line.text(0) + ": wanted " + min + " to " + max + ", got '" + line.text(1) + "'");
+                    "ERR " + line.text(0) + ": expected " + min + " to " + max + ", got '" + line.text(1) + "'");
         }
         return line.asLong(1);
     }
@@ -184,7 +185,7 @@ final class SerializedSession {
     private User user(String name) {
         User user = node.access().users().find(name);
         if (user == null || !user.rules().isOn()) {
-            throw new ErrorReply("WRONGPASS its user is unknown here, or disabled");
+            throw new ErrorReply("WRONGPASS the client's user is unknown or disabled on the new master");
         }
         return user;
     }
@@ -193,7 +194,7 @@ final class SerializedSession {
         return Arrays.stream(Client.ReplyMode.values())
                 .filter(mode -> word(mode).equals(word))
                 .findFirst()
-                .orElseThrow(() -> new ErrorReply("ERR reply: wanted on, off, skip-next or skipping, got " + word));
+                .orElseThrow(() -> new ErrorReply("ERR reply: expected on, off, skip-next or skipping, got " + word));
     }
 
     /// WATCH is not tracked during a handoff, so the next EXEC fails and the client retries as after any conflict.
@@ -206,7 +207,7 @@ final class SerializedSession {
     private KeyBytes channel(Request line, boolean isPattern) {
         byte[] name = line.bytes(1);
         if (!client.user().rules().allowsChannel(name, isPattern)) {
-            throw new ErrorReply("NOPERM its user may not listen to one of its channels here");
+            throw new ErrorReply("NOPERM the client's user has no permission for a subscribed channel on the new master");
         }
         return new KeyBytes(name);
     }
@@ -223,7 +224,7 @@ final class SerializedSession {
     private void catchUp() {
         boolean isSubscriber = client.subscriptions().count() > 0;
         if (isSubscriber && !node.pubSub().recent().areAllSince(leftAtOffset)) {
-            throw new ErrorReply("ERR it may have missed messages");
+            throw new ErrorReply("ERR the client may have missed messages");
         }
         held.forEach(output -> client.announce(output, 0, output.length));
         if (isSubscriber) {

@@ -47,12 +47,14 @@ public interface SetMembership {
     /// The stream was applied up to this offset.
     void applied(long endOffset);
 
-    /// See [io.redisreplicaset.datanode.membership.NodeMembership#announceableOffset].
+    /// The replication offset up to which Pub/Sub messages may be delivered to clients: see
+    /// [io.redisreplicaset.datanode.membership.NodeMembership#announceableOffset].
     default long announceableOffset() {
         return Long.MAX_VALUE;
     }
 
-    /// See [ReplicaSide#upstreamCommitted].
+    /// Called when the upstream reports that a quorum has the stream up to `offset`: see
+    /// [ReplicaSide#upstreamCommitted].
     default void upstreamCommitted(long offset) {}
 
     /// Whether an epoch marker on [io.redisreplicaset.datanode.membership.HistoryMarker#CHANNEL] is a valid
@@ -79,7 +81,8 @@ public interface SetMembership {
     /// @param marker the epoch marker from the RDB's aux field
     boolean mayReplaceDataBy(Optional<String> marker, long offset);
 
-    /// The epoch marker to store in this node's snapshots; empty if there is none.
+    /// The last epoch marker (the stream entry with which a master begins its epoch), to store in this node's RDB
+    /// files; empty if there is none.
     Optional<String> markerText();
 
     /// The link to the upstream came up, went down, or completed a sync.

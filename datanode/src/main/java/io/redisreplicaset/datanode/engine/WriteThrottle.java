@@ -47,8 +47,8 @@ public final class WriteThrottle {
         return includesStream && waitsForSnapshot();
     }
 
-    /// Whether the write must wait. A large one waits until another of its size fits, since receiving that one cannot
-    /// be paused.
+    /// Whether the write must wait for memory to be freed. A large write waits until a second one of its size would
+    /// fit, because the next request is received before it can be throttled.
     boolean holds(Request request) {
         if (waitsForSnapshot()) {
             return true;

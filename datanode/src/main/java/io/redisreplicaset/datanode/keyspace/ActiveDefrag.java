@@ -60,7 +60,7 @@ final class ActiveDefrag {
                 moveKeys(databases, maxBuckets);
             }
         } catch (MemoryRefusedException _) {
-            end(); // what was not moved stays where it is
+            end(); // out of memory: end this pass and leave the remaining keys in place
         }
     }
 

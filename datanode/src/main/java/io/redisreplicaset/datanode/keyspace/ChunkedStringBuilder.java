@@ -15,7 +15,7 @@ public final class ChunkedStringBuilder {
 
     ChunkedStringBuilder(Memory memory, int length) {
         if (length < MIN_BYTES) {
-            throw new IllegalArgumentException(length + " bytes are less than " + MIN_BYTES);
+            throw new IllegalArgumentException("length: expected at least " + MIN_BYTES + ", got " + length);
         }
         this.memory = memory;
         this.length = length;
@@ -25,7 +25,7 @@ public final class ChunkedStringBuilder {
     /// Appends the next chunk.
     public void add(byte[] bytes, int offset, int count) {
         if (count > length - arrived) {
-            throw new IllegalArgumentException(count + " bytes came where " + (length - arrived) + " are missing");
+            throw new IllegalArgumentException("chunk: expected at most " + (length - arrived) + " bytes, got " + count);
         }
         long at = memory.at(reference) + arrived;
         memory.willWrite(at, count);
@@ -41,7 +41,7 @@ public final class ChunkedStringBuilder {
     /// Returns the allocation that holds the complete string, to be stored in the key's record.
     int whole() {
         if (arrived != length) {
-            throw new IllegalStateException("only " + arrived + " of " + length + " bytes have come");
+            throw new IllegalStateException("only " + arrived + " of " + length + " bytes were received");
         }
         return reference;
     }

@@ -224,7 +224,8 @@ public final class Database {
         return records.collection(key, (encoding, root) -> updateRoot(key, encoding, root));
     }
 
-    /// Stores a collection's new encoding and root. A hash stays in the expiry index only while it has field TTLs.
+    /// Updates a key after its collection changed encoding or moved to a new allocation (`root`). A hash stays in
+    /// the expiry index only while it has field TTLs.
     private void updateRoot(StoredKey key, Encoding encoding, int root) {
         boolean hadFieldTimes = key.hasFieldTtls();
         if (hadFieldTimes && !encoding.hasFieldTtls()) {
@@ -357,7 +358,7 @@ public final class Database {
 
     /// Sets when a key expires, as Unix time in milliseconds.
     public void expireAt(StoredKey key, long unixMillis) {
-        long end = Math.max(0, unixMillis); // any time before 1970 has expired too
+        long end = Math.max(0, unixMillis); // clamp: negative values are sentinels, and 0 has expired too
         if (key.hasExpiry() && !records.shouldReallocate(key, records.expiryAt(key.record()), Long.BYTES)) {
             records.expireAt(key, end);
         } else {

@@ -80,7 +80,9 @@ public final class EvictionPool {
         return key == null || (policy.isVolatile() && !key.hasExpiry()) ? null : new Victim(database, key);
     }
 
-    /// @return whether there was any key
+    /// Samples keys from every database into the pool of eviction candidates.
+    ///
+    /// @return whether any key was eligible
     private boolean sample(EvictionPolicy policy, int samples) {
         boolean found = false;
         for (Database database : keyspace.databases()) {

@@ -20,7 +20,7 @@ final class ExpiringHashPositions implements ExpiryIndex.PositionStore {
         return HashValue.indexSlot(memory, key.of(record).root());
     }
 
-    /// How many times a position has been stored.
+    /// How many times a hash's index position was stored. It changes whenever a hash gets its first field TTL.
     long count() {
         return count;
     }

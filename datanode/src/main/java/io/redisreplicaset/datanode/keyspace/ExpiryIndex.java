@@ -74,7 +74,7 @@ public final class ExpiryIndex {
         return positionStore.position(record);
     }
 
-    /// See [SamplingIndex#reserve].
+    /// Preallocates slots for `keys` more keys: see [SamplingIndex#reserve].
     void reserve(int keys) {
         slots.reserve(keys);
     }

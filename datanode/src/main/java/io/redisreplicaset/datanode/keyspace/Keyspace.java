@@ -215,7 +215,7 @@ public final class Keyspace {
         lazyFree.free(BUCKETS_PER_SLICE);
     }
 
-    /// See [Memory#allocateDetached].
+    /// Allocates an off-heap buffer that belongs to no key yet: see [Memory#allocateDetached].
     public SharedBytes allocateDetached(int length) {
         parts.reservation().invalidate();
         return parts.memory().allocateDetached(length);

@@ -70,6 +70,8 @@ public final class Prefetch {
         count = 0;
     }
 
+    /// Prefetches the top-level allocation of each value that is a collection.
+    ///
     /// @return whether any of the values is a collection
     private boolean fetchRoots() {
         int roots = 0;

@@ -10,8 +10,8 @@ import java.util.Deque;
 
 /// Allocates, updates and frees key records ([KeyRecord]). Main thread only.
 final class Records implements ExpiryIndex.PositionStore {
-    /// During a snapshot, records up to this size are reallocated if an in-place write would cost a 4 KiB copy-on-write
-    /// block.
+    /// During a snapshot, a key and value up to this size are copied to a new allocation instead of modified in
+    /// place, which would cost a 4 KiB copy-on-write block.
     private static final int MAX_REALLOCATE_BYTES = 1024;
 
     private final Memory memory;
@@ -25,7 +25,7 @@ final class Records implements ExpiryIndex.PositionStore {
         this.values = values;
     }
 
-    /// Returns the key's collection. If its root moves, the key's record is updated.
+    /// Returns the key's collection value. If a write reallocates it, the key's pointer to it is updated.
     CollectionValue collection(StoredKey key) {
         return collection(key, (encoding, root) -> updateRoot(key, encoding, root));
     }

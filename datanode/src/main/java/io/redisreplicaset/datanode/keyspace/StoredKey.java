@@ -135,7 +135,7 @@ public final class StoredKey {
     public StoredString string() {
         return switch (encoding()) {
             case INT, EMBSTR, RAW -> string;
-            default -> throw new IllegalStateException("a " + encoding().type() + " is no string");
+            default -> throw new IllegalStateException("a " + encoding().type() + " is not a string");
         };
     }
 

@@ -88,9 +88,11 @@ public final class Strings {
         }
     }
 
-    /// A range of at least [SharedBytes#MIN_BYTES], unaffected by later changes to the key. The caller releases it.
+    /// Returns a zero-copy view of at least [SharedBytes#MIN_BYTES] of a string, unaffected by later writes to the
+    /// key. The caller releases it.
     ///
-    /// @return null for less than half of the value: sharing pins all of it, and makes the next edit copy all of it
+    /// @return null for less than half of the value: a view keeps the whole value allocated, and makes the next
+    ///     edit copy it
     public @Nullable SharedBytes share(StoredString value, int from, int count) {
         if (count < value.length() / 2) {
             return null;
@@ -162,8 +164,9 @@ public final class Strings {
         return length;
     }
 
-    /// Rounds up to fixed steps. A snapshot drops the spare capacity, so a capacity that depended on when the string
-    /// last moved could make a replica or an AOF replay need far more memory than the master did.
+    /// The capacity for a growing string, rounded up in fixed steps so that it depends only on the length. An RDB
+    /// does not store capacities, so a replica or an AOF replay could otherwise need far more memory than the
+    /// master.
     private static int withSpare(int wanted) {
         long step = Math.max(MIN_STEP_BYTES, Integer.highestOneBit(wanted) / SPARE_DIVISOR);
         return (int) Math.min(Math.ceilDiv(wanted, step) * step, MAX_BYTES);

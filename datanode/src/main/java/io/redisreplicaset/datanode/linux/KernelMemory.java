@@ -7,7 +7,8 @@ import java.nio.file.Path;
 /// The kernel's figures for memory that counts against a container's limit and cannot be reclaimed. Each is 0 where the
 /// system does not report it.
 public final class KernelMemory {
-    /// In a container with cgroup v2 this is its own cgroup. The machine's root cgroup has no `memory.max`.
+    /// The cgroup v2 mount point. In a container it shows the container's cgroup; on a host it shows the root
+    /// cgroup, which has no `memory.max`.
     private static final Path CGROUP = Path.of("/sys/fs/cgroup");
 
     private static final boolean IS_CGROUP_V2 = Files.exists(CGROUP.resolve("memory.max"));

@@ -19,13 +19,13 @@ public final class UnixDatagram {
 
     private UnixDatagram() {}
 
-    /// Never waits for the receiver.
+    /// Sends `message` as one datagram, without blocking.
     ///
-    /// @param socket a path, or `@` and a name of the abstract namespace
+    /// @param socket a path, or `@` and a name in the abstract namespace
     public static void send(String socket, String message) throws IOException {
         byte[] name = socket.getBytes(StandardCharsets.UTF_8);
         if (name.length > MAX_NAME_BYTES || !(socket.startsWith("/") || socket.startsWith("@"))) {
-            throw new IOException("wanted an absolute path or @name of at most " + MAX_NAME_BYTES + " bytes");
+            throw new IOException("expected an absolute path or @name of at most " + MAX_NAME_BYTES + " bytes");
         }
         if (name[0] == '@') {
             name[0] = 0;

@@ -46,7 +46,7 @@ final class AofReload implements BlockReason.DeferredReply {
 
     private AofReplay begin() throws IOException {
         if (!file.writer.flush()) {
-            throw new IOException("the disk does not take the last changes");
+            throw new IOException("pending writes could not be flushed to disk");
         }
         return new AofReplay(file, AofReplay.listParts(file));
     }
@@ -57,7 +57,7 @@ final class AofReload implements BlockReason.DeferredReply {
 
     void cancel() {
         if (!isOver) {
-            end("the data is replaced by that of the upstream");
+            end("a full sync is replacing the data");
         }
     }
 

@@ -111,7 +111,8 @@ final class AofReplay {
         commitRecord = read.hasUncommittedCommands() ? Optional.empty() : last;
         boolean isOfSet = file.ports.isMember()
                 && last.filter(known -> !known.marker().isEmpty()).isPresent();
-        // A member needs its exact replication offset, so a partial batch counts as torn, like a partial command.
+        // A replica set member needs its exact replication offset, which the AOF stores only once per batch of
+        // commands. So it truncates an incomplete batch, not just an incomplete command.
         long validBytes = isOfSet ? read.committedOffset() : read.completeOffset();
         if (validBytes == part.bytes()) {
             return;
@@ -135,7 +136,7 @@ final class AofReplay {
     }
 
     private void beginAgain() throws IOException {
-        core.log().notice("Commands of that end may have run already: the file is loaded once more");
+        core.log().notice("Reloading the AOF, because commands from its truncated tail may already have " + "been applied");
         parts = listParts(file);
         index = 0;
         bytesBefore = 0;
@@ -144,17 +145,17 @@ final class AofReplay {
 
     private void cut(AofPart part, long validBytes) throws IOException, Failure {
         String what = "Unexpected end of file reading the append only file " + part.name() + " at offset " + validBytes
-                + ": wanted a whole write, got " + (part.bytes() - validBytes) + " bytes of one";
+                + ": expected a complete write, got " + (part.bytes() - validBytes) + " bytes of one";
         if (index < parts.size()) {
-            throw new Failure(what + ", and other parts follow it", false);
+            throw new Failure(what + ", and it is not the last AOF file", false);
         }
         if (!core.settings().isOn(Directives.AOF_LOAD_TRUNCATED)) {
-            throw new Failure(what + "; with aof-load-truncated yes they are cut off", false);
+            throw new Failure(what + "; set aof-load-truncated yes to truncate them", false);
         }
         AofDirectory directory = file.writer.directory();
         file.ports.worker().await(() -> directory.truncatePart(part, validBytes));
         core.log()
-                .warning("The append-only file " + part.name() + " ended in the middle of a write, and was cut from "
+                .warning("The append-only file " + part.name() + " ended in the middle of a write, and was truncated from "
                         + part.bytes() + " to " + validBytes + " bytes");
     }
 

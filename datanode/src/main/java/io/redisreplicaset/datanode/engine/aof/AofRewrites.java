@@ -27,7 +27,8 @@ final class AofRewrites {
     /// The maximum retry backoff while the AOF has no base file. It is short because writes may be rejected meanwhile.
     private static final long MAX_BACKOFF_WITHOUT_BASE_SECONDS = 8;
 
-    /// The maximum retry backoff otherwise. It is long because each failed rewrite leaves another incremental file.
+    /// The maximum backoff between failed rewrites while the AOF has a base file. It is long because each failed
+    /// rewrite leaves another incremental file.
     private static final long MAX_BACKOFF_SECONDS = 3600;
 
     private final EngineCore core;
@@ -122,7 +123,7 @@ final class AofRewrites {
         } else if (failures > 0 && !isBackoffLogged) {
             isBackoffLogged = true;
             core.log()
-                    .warning("An AOF rewrite is due, but is put off until " + pauseSeconds
+                    .warning("An AOF rewrite is due, but is delayed until " + pauseSeconds
                             + " s after the last failure");
         }
     }
@@ -191,10 +192,11 @@ final class AofRewrites {
         } else if (failure != null && !isSplitting(rewrite)) {
             fail(rewrite, failure.reason());
         } else if (writer.stage() == Stage.WITHOUT_BASE) {
-            fail(rewrite, "the changes since its beginning could not be written");
+            fail(rewrite, "writes made during the rewrite could not be appended");
         } else if (rewrite.isWritten && writer.isStuck()) {
-            // The manifest update is queued behind the failed write, and the base may use the space that it needs.
-            fail(rewrite, "the disk refuses the changes since its beginning");
+            // Abort the rewrite: its manifest update would queue behind the failed append, and its new base file may
+            // occupy the disk space that the append needs.
+            fail(rewrite, "a disk error blocks the writes made during the rewrite");
         } else if (rewrite.isSplit && rewrite.isWritten && !rewrite.isBeingListed) {
             rewrite.isBeingListed = true;
             lastHeldBytes = snapshotScheduler.lastHeldBytes();
@@ -232,7 +234,7 @@ final class AofRewrites {
             return;
         }
         writer.change(writer.directory()::removeReplaced, then, refused -> {
-            core.log().warning("Replaced parts of the append-only file stay for now: " + DiskErrorText.of(refused));
+            core.log().warning("Failed to remove obsolete AOF files: " + DiskErrorText.of(refused));
             then.run();
         });
     }
@@ -272,7 +274,7 @@ final class AofRewrites {
         end(rewrite);
         snapshotScheduler.leave(rewrite);
         if (rewrite.isWritten || rewrite.failure == null) {
-            // Not needed after a failed snapshot job, which removes its own file.
+            // Delete the new base file. A snapshot job that failed has already deleted it.
             ports.worker().execute(rewrite.base::remove);
         }
         if (writer.stage() == Stage.UNLISTED) {

@@ -151,7 +151,7 @@ public final class AofStartupLoader implements EventLoopTask {
         Duration pause = backoff.next();
         long dueNanos = core.clock().nanos() + pause.toNanos();
         core.loadProgress().blockedBy(why);
-        core.log().warning(why + ". The file is tried again in " + pause.toSeconds() + " s");
+        core.log().warning(why + ". Retrying the load in " + pause.toSeconds() + " s");
         step = () -> {
             if (core.clock().nanos() - dueNanos >= 0) {
                 load(AofReplay.listParts(file));
@@ -180,7 +180,7 @@ public final class AofStartupLoader implements EventLoopTask {
         // The last commit record guarantees that the AOF has every acknowledged write. If this process will acknowledge
         // before fsync, first write a record without that guarantee, or the old one would be trusted after a crash.
         if (claimsComplete && !file.writer.history().vouches() && !file.writer.flush()) {
-            throw new IOException("it can't be told that it will not hold all that is acked: "
+            throw new IOException("failed to record that writes may now be acknowledged before fsync: "
                     + core.aofBuffer().writeError());
         }
         file.rewrites.removeReplaced(() -> {});
@@ -197,7 +197,8 @@ public final class AofStartupLoader implements EventLoopTask {
         file.writer.history(history);
     }
 
-    /// Supplies the loaded epoch marker to the AOF writer until membership has started and knows it.
+    /// Used during startup, before replica set membership runs: gives the AOF writer the epoch that was loaded from
+    /// disk.
     private final class AsLoaded implements AofHistory {
         @Override
         public Optional<ReplicationPosition> position() {
@@ -238,14 +239,14 @@ public final class AofStartupLoader implements EventLoopTask {
         public void written() {
             step = () -> {
                 file.ports.worker().await(file.writer.directory()::removeAll);
-                core.log().notice("appendonly is off: a snapshot has taken the place of the append-only file");
+                core.log().notice("appendonly is off: replaced the AOF with an RDB snapshot");
                 serve();
             };
         }
 
         @Override
         public void failed(SnapshotFailure why) {
-            giveUp("No snapshot can take the place of the append-only file: " + why.what());
+            giveUp("Failed to save the RDB snapshot that replaces the AOF: " + why.what());
         }
     }
 
@@ -279,7 +280,7 @@ public final class AofStartupLoader implements EventLoopTask {
             switch (file.writer.stage()) {
                 case UNLISTED -> {}
                 case LISTED -> serve();
-                case OFF, WITHOUT_BASE -> throw new IOException("its first base could not be written");
+                case OFF, WITHOUT_BASE -> throw new IOException("the initial base file could not be written");
             }
         }
     }

@@ -208,11 +208,12 @@ final class AofWriter {
                 written = taken;
                 change(() -> files.beginUnlisted(commitRecord), done, failed);
             }
-            case UNLISTED -> throw new IllegalStateException("a base is being written");
+            case UNLISTED -> throw new IllegalStateException("an AOF base file is already being written");
         }
     }
 
-    /// Called once the base begun at the last [#split] is in the manifest, and everything written since is fsynced.
+    /// Marks the AOF as durable. Called once the base file of the rewrite begun by [#split] is in the manifest, and
+    /// all later writes are fsynced.
     void rebased() {
         if (stage != Stage.OFF) {
             stage = Stage.LISTED;
@@ -288,7 +289,7 @@ final class AofWriter {
             jobs.retry();
         } else {
             core.log()
-                    .warning("The append-only file can't be continued, and is written anew: " + DiskErrorText.of(why));
+                    .warning("Can't append to the AOF, so it will be rewritten: " + DiskErrorText.of(why));
             awaitBase(DiskErrorText.of(why));
         }
     }
@@ -311,7 +312,8 @@ final class AofWriter {
 
     // ------------------------------------------------------------------ time
 
-    /// Checks whether a new commit record is needed: its contents can change without the offset advancing.
+    /// Checks whether the replication id or epoch recorded in the AOF is out of date. They can change without any
+    /// write.
     void tick() {
         isCommitRecordStale |= isAppending() && !Objects.equals(commitRecord(), taken.commitRecord);
     }
@@ -388,12 +390,12 @@ final class AofWriter {
         aofBuffer.holdsReplies(false);
         aofBuffer.limitBytes(Long.MAX_VALUE);
         if (holdsForSync()) {
-            // Release the fsynced replies, and drop the rest before the gate opens below. They would otherwise
-            // acknowledge writes that are not on disk.
+            // Send the replies whose writes are fsynced, and disconnect the other waiting clients. Their replies would
+            // otherwise be released below, and acknowledge writes that are not on disk.
             core.replyGate().journaled(synced.position);
             core.replyGate().dropUnjournaled();
         }
-        // Open the gate, or every read would wait behind a write that may never reach the disk.
+        // Stop holding replies for the AOF, or every read would wait behind a write that may never reach the disk.
         core.replyGate().journaled(aofBuffer.position());
     }
 
@@ -403,10 +405,10 @@ final class AofWriter {
         }
         if (next instanceof DiskHealth.Failing(String why)) {
             aofBuffer.writeError(why);
-            core.log().warning("Writes are refused until the append-only file takes them:  " + why);
+            core.log().warning("Rejecting writes until the AOF is writable again: " + why);
         } else if (health instanceof DiskHealth.Failing) {
             aofBuffer.writeError("");
-            core.log().warning("The append-only file stops writes no more");
+            core.log().warning("AOF write error cleared: accepting writes again");
         }
         delays += next instanceof DiskHealth.Late ? 1 : 0;
         health = next;

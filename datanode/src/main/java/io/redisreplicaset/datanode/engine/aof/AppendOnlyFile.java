@@ -41,7 +41,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             Supplier<Engine> engine,
             boolean isMember) {}
 
-    private static final String OF_THE_SET = "a member of a set has an append-only file from its start, or none";
+    private static final String OF_THE_SET = "a member of a set can only enable or disable the AOF at startup";
 
     final EngineCore core;
     final Ports ports;
@@ -104,7 +104,8 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             return;
         }
         if (ports.isMember) {
-            // At its next startup a member treats any existing AOF as its newest data.
+            // A replica set member cannot toggle the AOF at runtime: at its next startup it would load a stale AOF as
+            // its newest data.
             throw new ConfigException(OF_THE_SET);
         }
         rewrites.cancel("appendonly has changed");
@@ -112,7 +113,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             writer.directory(configuredDirectory());
             writer.turnOn();
             rewrites.request();
-            core.log().notice("AOF background was scheduled: the append-only file counts once it has its base");
+            core.log().notice("AOF background was scheduled: the AOF is durable once its base file is written");
         } else {
             flush();
             writer.turnOff();
@@ -121,7 +122,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
 
     private void flush() {
         if (!writer.flush()) {
-            core.log().warning("The append-only file lacks the last changes: the disk did not take them");
+            core.log().warning("The AOF is missing the latest writes: flushing them to disk failed");
         }
     }
 
@@ -147,7 +148,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
     @Override
     public BlockReason.DeferredReply reload() {
         if (ports.isMember) {
-            throw new ErrorReply("ERR This node belongs to a set, which counts on the data that it holds."
+            throw new ErrorReply("ERR This node belongs to a set, which depends on its data."
                     + " To load the AOF, restart the node");
         }
         if (core.isLoading() || ports.loads.loading() != null || reload != null) {
@@ -196,7 +197,8 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             flush();
         }
         if (writesBase && ports.isMember && writer.isStuck()) {
-            // Startup prefers the AOF to the final RDB, and a new base may fit although the appends do not.
+            // Appends are failing, so rewrite the AOF: startup prefers it to the final RDB, and a compact base file may
+            // still fit on the disk.
             writer.awaitBase(core.aofBuffer().writeError());
         }
         if (writesBase && (writer.stage() == Stage.WITHOUT_BASE || writer.stage() == Stage.UNLISTED)) {

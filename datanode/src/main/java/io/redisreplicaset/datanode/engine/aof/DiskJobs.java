@@ -40,7 +40,7 @@ final class DiskJobs {
     private final Executor mainThread;
     private final Clock clock;
 
-    /// Bounded: holds at most one batch of writes and the few steps of one rewrite.
+    /// Jobs that have not started. Holds at most one batch of writes and the few steps of one AOF rewrite.
     private final Deque<Job> waiting = new ArrayDeque<>();
 
     private @Nullable Attempt running;
@@ -129,7 +129,7 @@ final class DiskJobs {
             attempt.refusal = refused;
         } catch (RuntimeException | Error fault) {
             mainThread.execute(() -> {
-                throw new IllegalStateException("the writer of the append-only file met a fault of its own", fault);
+                throw new IllegalStateException("unexpected exception in the AOF writer thread", fault);
             });
             return;
         }

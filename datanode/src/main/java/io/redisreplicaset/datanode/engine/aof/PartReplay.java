@@ -54,7 +54,7 @@ final class PartReplay {
         this.part = part;
         this.blocks = ports.disk()
                 .read(part.directory().toString(), part.name(), () -> {})
-                .orElseThrow(() -> new IOException(part.name() + " is gone"));
+                .orElseThrow(() -> new IOException(part.name() + " no longer exists"));
         this.client = new Client(0, new NullConnection("aof"), core.clock().unixMillis());
         this.loadBudget = core.memoryUse().loadBudget();
         this.stopsAtFailure = ports.isMember()
@@ -170,7 +170,7 @@ final class PartReplay {
             if (!keyspace.hasPendingLazyFree() || keyspace.memory().hasSnapshot()) {
                 throw new Failure(loadBudget.refusal(keyspace.memory().usedBytes()), true);
             }
-            // Replay deletes values faster than the background lazy free releases them.
+            // Free deleted values now: replay deletes them faster than the background lazy free can release them.
             keyspace.lazyFreeStep();
         }
     }
@@ -190,7 +190,7 @@ final class PartReplay {
             throw new Failure(complaint, failed.lackedMemory());
         }
         if (failures++ < FAILURES_LOGGED) {
-            core.log().warning(complaint + ". Going on without it");
+            core.log().warning(complaint + ". Skipping the command");
         }
     }
 

@@ -20,7 +20,8 @@ public record Activity(long busyMillis, String busyWith, long stalledMillis, Str
         if (absentMillis == 0 || !link.isSynced()) {
             return new Activity(busyMillis, busyWith, link.stalledMillis(), link.stallReason());
         }
-        // The link is not being read, so assume that replication is stalled, unless the long command came from it.
+        // The busy main thread is not reading the replication link, so report a stall, unless it is busy with a
+        // replicated command.
         return clock.appliesStream()
                 ? new Activity(busyMillis, busyWith, 0, "")
                 : new Activity(busyMillis, busyWith, link.stalledMillis() + absentMillis, LONG_COMMAND);

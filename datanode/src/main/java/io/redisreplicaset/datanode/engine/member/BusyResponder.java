@@ -53,7 +53,8 @@ public final class BusyResponder {
         core.stream().onOffset(streamOffset::setOpaque);
     }
 
-    /// Whether the main thread is busy, and there is a snapshot to answer from.
+    /// Whether the standby thread should answer heartbeats and status requests: the main thread is busy, and has
+    /// published a status to answer from.
     public boolean isNeeded() {
         return machine.snapshot() != null && core.busy().busyMillis(core.clock().nanos()) > 0;
     }

@@ -29,7 +29,8 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         this.limits = BusyLimits.of(core.settings());
     }
 
-    /// Must not send anything, because it may be called while a reply is being written.
+    /// Extends peer, replication and quorum timeouts after the main thread was blocked. Must not send anything,
+    /// because it may be called while a reply is being written.
     @Override
     public void returned(long absentNanos, long nowNanos) {
         NodeMembership membership = machine.membershipIfLoaded();
@@ -47,7 +48,8 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         }
     }
 
-    /// A write may wait for the busy timeout twice: once for the master, and once for the replicas that apply it.
+    /// Gives replies that wait for a quorum up to twice the busy timeout longer: a slow command runs once on the
+    /// master, then again on the replicas.
     void extendReplyTimeouts(long nowNanos) {
         core.replyGate().extendTimeouts(MILLISECONDS.toNanos(2 * limits.busyMillis()), nowNanos);
     }

@@ -54,8 +54,8 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
 
     @Override
     public Optional<ReplicaHello> hello() {
-        // Report a restored backup as no data. It is reloaded after a kill before the first save, and upstreams would
-        // otherwise refuse to overwrite it.
+        // Report data that was only restored from a backup as empty, or the upstream would refuse to overwrite it with
+        // a full sync. A node killed before its first save restarts with that backup.
         boolean isMereBackup = beganWithBackup && machine.membership().marker().isEmpty();
         return Optional.of(replica().hello(core.holdsData() && !isMereBackup));
     }
@@ -104,7 +104,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             replica().requireContinuedBy(HistoryMarker.parse(markerText));
             return true;
         } catch (IllegalArgumentException foreign) {
-            core.log().warning("Marker refused: " + foreign.getMessage());
+            core.log().warning("Epoch marker refused: " + foreign.getMessage());
             return false;
         }
     }
@@ -124,12 +124,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             core.log()
                     .notice(
                             isTaken
-                                    ? "History is that of epoch " + marker.epoch() + " from offset " + endOffset + " on"
-                                    : "Marker at offset " + endOffset + " not taken: nobody can have reached epoch "
-                                            + marker.epoch() + " by elections");
+                                    ? "Replication stream entered epoch " + marker.epoch() + " at offset " + endOffset
+                                    : "Ignoring the epoch marker at offset " + endOffset + ": epoch " + marker.epoch() + " is implausibly high");
             return true;
         } catch (IllegalArgumentException foreign) {
-            core.log().warning("Marker refused: " + foreign.getMessage());
+            core.log().warning("Epoch marker refused: " + foreign.getMessage());
             return false;
         }
     }

@@ -65,7 +65,7 @@ final class MemberMachine {
         importer = ofSource;
     }
 
-    /// Null while the data is being loaded, or if this node is not wired for import from a source.
+    /// The component that replicates from an external server; null while the data is loading, or if none was injected.
     @Nullable
     Importer importer() {
         return membership == null ? null : importer;
@@ -90,8 +90,8 @@ final class MemberMachine {
         return running;
     }
 
-    /// Null while the data is being loaded. On a master it first updates the membership's offset, so that no status or
-    /// role change misses the writes of this event-loop iteration.
+    /// The membership state machine; null while the data is loading. On a master this first passes it the current
+    /// replication offset, so that no status or role change misses the latest writes.
     @Nullable
     NodeMembership membershipIfLoaded() {
         long offset = core.stream().offset();
@@ -105,7 +105,7 @@ final class MemberMachine {
     Ports ports() {
         Ports all = ports;
         if (all == null) {
-            throw new IllegalStateException("the member was not connected");
+            throw new IllegalStateException("connect() has not been called");
         }
         return all;
     }
@@ -113,7 +113,7 @@ final class MemberMachine {
     private MetaWriter meta() {
         MetaWriter writer = meta;
         if (writer == null) {
-            throw new IllegalStateException("the member was not connected");
+            throw new IllegalStateException("connect() has not been called");
         }
         return writer;
     }
@@ -204,7 +204,7 @@ final class MemberMachine {
         switch (effect) {
             case Effect.PersistMeta(NodeMeta wanted) -> persist(wanted);
             case Effect.DropClients(String error) -> {
-                core.log().notice("Clients are let go: " + error);
+                core.log().notice("Disconnecting clients: " + error);
                 ports().clients().dropClients(error);
             }
             case Effect.HandOffClients(String error) -> {
@@ -301,7 +301,8 @@ final class MemberMachine {
     ///
     /// @throws IllegalStateException the data or `node.meta` could not be saved
     void stop() {
-        // The final save is not reported as a long command: the set must not wait for this data node.
+        // Withdraw the published status, so that the final save is not reported as "busy": peers and the operator would
+        // wait for a busy node instead of replacing it.
         hasStopped = true;
         snapshot = null;
         isLeaving = true;
@@ -311,7 +312,8 @@ final class MemberMachine {
                         .stop(new ReplicationId(ports().replication().replicationId())));
             }
         } finally {
-            // Requests still served in this iteration must not block on the disk, or crash the node on a disk error.
+            // Make `node.meta` writes asynchronous again: requests still served in this iteration must not block on the
+            // disk, or crash the node on a disk error.
             isLeaving = false;
         }
     }

@@ -48,7 +48,8 @@ final class MemberPeers implements Heartbeats.Listener {
             busy.extendReplyTimeouts(now);
         }
         if (now < nextSuspicionNanos) {
-            // An expired deadline is not overwritten, so that it is still reported at the end of the iteration.
+            // Recompute the next peer timeout only if it has not passed, so that a passed one is still reported at the
+            // end of the iteration.
             nextSuspicionNanos = membership.nextSuspicionNanos(now);
         }
     }

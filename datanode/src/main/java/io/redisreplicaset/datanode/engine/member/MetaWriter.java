@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// Writes `node.meta` asynchronously, so that a slow, failing or hung disk delays only epoch promises. [MetaQueue]
-/// schedules the writes. Main thread only.
+/// Writes `node.meta` (the node's durable election state) on a background thread, so that a slow or hung disk delays
+/// only its failover votes. [MetaQueue] schedules the writes. Main thread only.
 final class MetaWriter {
     private final MetaStore store;
     private final DiskWorker disk;
@@ -26,7 +26,7 @@ final class MetaWriter {
     private String loggedError = "";
     private String lastSaveError = "";
 
-    /// Measured by the disk's thread after each write, and so every few seconds.
+    /// The volume's size and free space. The disk thread updates it after each `node.meta` write, so every few seconds.
     private volatile MetaStore.Space space = MetaStore.Space.UNKNOWN;
 
     /// @param disk a dedicated worker, so that a promise does not queue behind snapshot writes
@@ -69,7 +69,8 @@ final class MetaWriter {
         onDisk.accept(meta);
     }
 
-    /// Rechecks the disk after a new RDB save error: it may be unable to store a promise too, or merely be full.
+    /// After a new RDB save error, tests whether `node.meta` is still writable. It is on a full disk, but not on a
+    /// failed one.
     void onSaveResult(String trouble) {
         if (!trouble.isEmpty() && !trouble.equals(lastSaveError)) {
             queue.suspectDisk();
@@ -120,8 +121,8 @@ final class MetaWriter {
         if (!trouble.equals(loggedError)) {
             log.warning(
                     trouble.isEmpty()
-                            ? "node.meta is written again"
-                            : "node.meta can't be written, so nothing can be promised; this is tried again: "
+                            ? "node.meta is writable again"
+                            : "node.meta can't be written, so this node can't vote in a failover; retrying: "
                                     + trouble);
             loggedError = trouble;
         }

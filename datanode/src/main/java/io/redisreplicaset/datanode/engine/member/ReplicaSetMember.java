@@ -55,10 +55,11 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
     /// Disconnects or hands off clients on a role change.
     public interface ClientService {
-        /// See [io.redisreplicaset.datanode.engine.Engine#dropClients].
+        /// Disconnects all application clients: see [io.redisreplicaset.datanode.engine.Engine#dropClients].
         void dropClients(String error);
 
-        /// See [io.redisreplicaset.datanode.engine.Engine#handOffClients].
+        /// Hands client sessions off to the next master: see
+        /// [io.redisreplicaset.datanode.engine.Engine#handOffClients].
         void carryClients();
     }
 
@@ -88,7 +89,8 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         core.runtimeState().enable(this::replicatesRuntimeState);
     }
 
-    /// Also true for a fenced master, so that it rejects changes that its successor would lack.
+    /// Whether SCRIPT LOAD and `notify-keyspace-events` changes are replicated like writes. It stays true for a
+    /// master that a failover has fenced, so that it rejects changes that the next master would lack.
     private boolean replicatesRuntimeState() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership != null
@@ -127,12 +129,14 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
                         + boot.membership().role().word());
     }
 
-    /// Records that any data without an epoch marker came from a backup, and so can be replaced without loss.
+    /// Records that this node started from a restored backup. Until it has joined an epoch, a full sync may
+    /// overwrite that data without loss.
     public void beganWithBackup() {
         history.beganWithBackup();
     }
 
-    /// See [NodeMembership#aofHoldsAllAcks]. Until the data is loaded: whether acks will wait for the fsync.
+    /// Whether the AOF has every write that this node has acknowledged ([NodeMembership#aofHoldsAllAcks]). While
+    /// the data is loading: whether acks are configured to wait for fsync.
     public boolean vouchesForLog() {
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null ? config.waitsForDisk() : membership.aofHoldsAllAcks();
@@ -337,7 +341,8 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         if (membership == null || membership.peerAddresses().isEmpty()) {
             return false;
         }
-        // A fenced master must stay until it has persisted and confirmed its promise, or no successor can take over.
+        // A master that is stepping down must keep running until its vote for the new epoch is on disk and confirmed,
+        // or no successor can take over.
         boolean isPromising = membership.role() == Role.FENCED && machine.disk().isPending();
         return membership.role() == Role.MASTER || isPromising;
     }

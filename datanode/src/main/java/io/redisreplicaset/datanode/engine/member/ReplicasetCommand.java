@@ -45,7 +45,7 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     private SourceCommand source() {
-        return Objects.requireNonNull(source, "the member was not connected");
+        return Objects.requireNonNull(source, "connect() has not been called");
     }
 
     @Override
@@ -62,7 +62,7 @@ final class ReplicasetCommand implements MembershipControl {
     public void run(Invocation in) {
         requirePermission(in);
         if (machine.ports().replication().isReplacingData() && changesUpstream(in)) {
-            throw new ErrorReply("LOADING This node reads its data from a file that holds all of it. Ask again");
+            throw new ErrorReply("LOADING This node is loading a full sync from disk. Retry later");
         }
         if (in.node().scripts().isBusyChanging() && beginsRole(in)) {
             throw in.node().scripts().busy();
@@ -77,7 +77,7 @@ final class ReplicasetCommand implements MembershipControl {
         boolean isOfClients = subcommand.equals("yield");
         if (user == null && !isOfClients) {
             throw new ErrorReply("NOPERM REPLICASET is for the operator and the nodes of the set:"
-                    + " 'AUTH replicaset <password>' comes first");
+                    + " send 'AUTH replicaset <password>' first");
         }
         if (user != null && (isOfClients || user.isBarredFrom(subcommand))) {
             throw new ErrorReply(
@@ -162,14 +162,14 @@ final class ReplicasetCommand implements MembershipControl {
                 index,
                 1,
                 Long.MAX_VALUE - 1,
-                "ERR epoch: wanted a whole number from 1 up, got '" + in.text(index) + "'");
+                "ERR epoch: expected a positive integer, got '" + in.text(index) + "'");
     }
 
     private void fence(CoordinatorCommands commands, Invocation in, long nowNanos) {
         long epoch = epoch(in, 3);
         String coordinator = in.text(4);
         machine.applyOrThrow(commands.fence(in.text(2), epoch, coordinator, nowNanos));
-        // The next master needs this node's acks at once, and must itself accept writes.
+        // End any CLIENT PAUSE: after the failover, this node must acknowledge or accept writes at once.
         in.node().control().resumeClients();
         replyWhenPersisted(in, "Nothing was promised", () -> commands.recheckPromise(epoch, coordinator));
     }
@@ -199,7 +199,7 @@ final class ReplicasetCommand implements MembershipControl {
     private void promote(CoordinatorCommands commands, Invocation in) {
         require(in, 7, Integer.MAX_VALUE);
         int writeQuorum = (int) in.whole(
-                5, 1, Integer.MAX_VALUE, "ERR writeQuorum: wanted a whole number from 1 up, got '" + in.text(5) + "'");
+                5, 1, Integer.MAX_VALUE, "ERR writeQuorum: expected a positive integer, got '" + in.text(5) + "'");
         List<String> voters = new ArrayList<>();
         for (int i = 6; i < in.count(); i++) {
             voters.add(in.text(i));
@@ -212,7 +212,7 @@ final class ReplicasetCommand implements MembershipControl {
     private void follow(CoordinatorCommands commands, Invocation in) {
         require(in, 6, 6);
         machine.applyOrThrow(commands.follow(in.text(2), epoch(in, 3), in.text(4), port(in, 5)));
-        replyWhenPersisted(in, "This node follows as told but acks nothing yet", Optional::empty);
+        replyWhenPersisted(in, "This node is replicating but can't acknowledge writes yet", Optional::empty);
     }
 
     private void expect(CoordinatorCommands commands, Invocation in) {
@@ -240,12 +240,12 @@ final class ReplicasetCommand implements MembershipControl {
     }
 
     private static int port(Invocation in, int index) {
-        return (int) in.whole(index, 1, 65535, "ERR port: wanted 1 to 65535, got '" + in.text(index) + "'");
+        return (int) in.whole(index, 1, 65535, "ERR port: expected 1 to 65535, got '" + in.text(index) + "'");
     }
 
     private static List<PeerAddress> peers(Invocation in) {
         if ((in.count() - 3) % 3 != 0) {
-            throw new ErrorReply("ERR peers: wanted 'name host port' for each, got " + (in.count() - 3) + " arguments");
+            throw new ErrorReply("ERR peers: expected 'name host port' for each, got " + (in.count() - 3) + " arguments");
         }
         List<PeerAddress> peers = new ArrayList<>();
         for (int i = 3; i < in.count(); i += 3) {
@@ -261,7 +261,7 @@ final class ReplicasetCommand implements MembershipControl {
     private void heartbeat(Invocation in, long nowNanos) {
         require(in, 6, 6);
         long promised = in.whole(
-                5, 0, Long.MAX_VALUE, "ERR promisedEpoch: wanted a whole number from 0 up, got '" + in.text(5) + "'");
+                5, 0, Long.MAX_VALUE, "ERR promisedEpoch: expected a non-negative integer, got '" + in.text(5) + "'");
         machine.applyOrThrow(machine.membership().heartbeat(in.text(2), promised, nowNanos));
         HeartbeatAnswer answer = machine.membership().heartbeatAnswer();
         StatusSnapshot.writeHeartbeat(in.reply(), answer, answer.offset(), machine.activity(nowNanos));
@@ -271,33 +271,33 @@ final class ReplicasetCommand implements MembershipControl {
         List<String> lines = List.of(
                 "REPLICASET <subcommand> [<arg> ...]. Subcommands are:",
                 "STATUS",
-                "    All that the coordinator of the set may want to know of this node.",
+                "    Return this node's role, epochs, replication state and health.",
                 "FENCE <setId> <epoch> <coordinator>",
-                "    Promise to serve no lower epoch; writes close.",
+                "    Stop accepting writes, and promise to serve no lower epoch.",
                 "PROMOTE <setId> <epoch> <coordinator> <writeQuorum> <voter> [<voter> ...]",
                 "    Become the master of the epoch that was promised.",
                 "FOLLOW <setId> <epoch> <host> <port>",
                 "    Become a replica of that address.",
                 "EXPECT <setId> <host> <port>",
-                "    That node may be master in a moment: open TLS connections to it ahead.",
+                "    Open TLS connections in advance to a node that is about to become master.",
                 "PAUSE <setId> <millis>",
-                "    Hold writes for at most that long; 0 lets them go on, also where a promise came to nothing.",
+                "    Pause writes for at most <millis>; 0 resumes them, even after an aborted " + "election.",
                 "PEERS <setId> [<name> <host> <port> ...]",
-                "    The other nodes of the set, for heartbeats.",
+                "    Set the nodes to exchange heartbeats with.",
                 "PROFILE [TRY|KEEP <sealed>]",
-                "    Put settings, users and passwords in force; tell the serial of those that are.",
+                "    Apply settings, users and passwords; return the serial of the active profile.",
                 "SOURCE <setId> <epoch> BEGIN|END|UNLINK|REPLACE <name>|FORCE <name>|LINK <sealed>|CUTOVER <how>",
-                "    Follow a server outside of the set, and take its writes over.",
+                "    Replicate from an external server, or cut over from it.",
                 "YIELD",
-                "    From a set that follows this one: take no writes any more.",
+                "    Stop accepting writes. Sent at cut-over by a set that imports from this one.",
                 "WATCH",
                 "    Push the status at every change.",
                 "HEARTBEAT <setId> <nodeId> <name> <promisedEpoch>",
-                "    Between nodes.",
+                "    Internal: check that a peer is alive.",
                 "CLIENT <setId> <epoch> [plain|tls|certified]",
-                "    Between nodes: what follows comes from a client of the master of that epoch.",
+                "    Internal: proxy a client over this connection to the master of <epoch>.",
                 "CARRY <setId> <epoch> plain|tls|certified <state>",
-                "    The same for a client that may have been served before, and can be given back.",
+                "    Internal: like CLIENT, but restore the session and allow a later handoff.",
                 "HELP",
                 "    Print this help.");
         in.reply().lines(lines);

@@ -10,7 +10,7 @@ final class ServingClock {
     private long epoch;
     private long sinceNanos;
 
-    /// @param holdsReplies writes are acknowledged only after the epoch's marker is committed
+    /// @param holdsReplies replies wait for a quorum, so serving starts only once a quorum has joined the new epoch
     ServingClock(boolean holdsReplies) {
         this.holdsReplies = holdsReplies;
     }
@@ -32,7 +32,7 @@ final class ServingClock {
         }
     }
 
-    /// -1 if this node is not master, or cannot acknowledge writes yet.
+    /// Milliseconds since this master could first acknowledge writes; -1 if it cannot yet, or is not master.
     long servingMillis(MembershipStatus status, long nowNanos) {
         return status.role() == Role.MASTER && status.epoch() == epoch
                 ? TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos)

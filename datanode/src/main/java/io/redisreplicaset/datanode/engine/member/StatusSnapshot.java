@@ -42,8 +42,10 @@ final class StatusSnapshot {
         fields.end();
     }
 
-    /// @param streamOffset the current offset. It must not be stale: a peer counts as intact once it reaches its
-    ///     master's offset
+    /// Writes a heartbeat reply from this saved status.
+    ///
+    /// @param streamOffset the current replication offset. It must not be stale: a replica that reaches it
+    ///     concludes that it has every acknowledged write
     void writeHeartbeat(RespWriter reply, long streamOffset, BusyClock clock, long nowNanos) {
         long offset = heartbeat.isOfMaster() ? Math.max(heartbeat.offset(), streamOffset) : heartbeat.offset();
         writeHeartbeat(reply, heartbeat, offset, Activity.of(clock, link, nowNanos));

@@ -73,7 +73,7 @@ final class StatusWatchers {
     private void push(Client watcher, String event) {
         if (watcher.connection().pendingBytes() > MAX_PENDING_BYTES) {
             core.log()
-                    .warning("A watcher at " + watcher.connection().remoteAddress() + " does not read, and is let go");
+                    .warning("Disconnecting REPLICASET WATCH client " + watcher.connection().remoteAddress() + ": too much unread output");
             watcher.connection().close();
             return;
         }

@@ -48,8 +48,7 @@ public final class PsyncHandler {
         peer.supportsFieldTtls |= bySync || peer.wantsSnapshotOnly;
         if (roster.isTooOld(peer)) {
             // On NOMASTERLINK every Redis version logs the message, keeps its data and retries a second later.
-            throw new ErrorReply("NOMASTERLINK Fields of hashes expire here, and this replica does not know such"
-                    + " fields: use Redis 8.0 or later, or HPERSIST them");
+            throw new ErrorReply("NOMASTERLINK The data has hash fields with TTLs, which this replica may not " + "support: use Redis 8.0 or later, or HPERSIST them");
         }
         PsyncVerdict verdict =
                 bySync ? new PsyncVerdict.FullSync(PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) : judge(in, peer);
@@ -85,8 +84,8 @@ public final class PsyncHandler {
         byte[] bytes = Ascii.bytes(line);
         peer.client().connection().send(bytes, 0, bytes.length);
         core.log()
-                .notice("Partial resynchronization with replica " + peer.name() + ": it goes on from offset " + from
-                        + ", " + (lineage.offset() - from + 1) + " bytes are waiting for it");
+                .notice("Partial resynchronization with replica " + peer.name() + ": resuming from offset " + from
+                        + ", " + (lineage.offset() - from + 1) + " bytes of backlog to send");
     }
 
     private void beginFullSync(Invocation in, ReplicaPeer peer, boolean bySync, PsyncVerdict.Reason why) {
@@ -104,7 +103,7 @@ public final class PsyncHandler {
             core.stats().refusedPartialSyncs++;
         }
         core.stats().fullSyncs++;
-        core.log().notice("Full resync asked for by replica " + peer.name() + ": " + why.sentence());
+        core.log().notice("Full resync requested by replica " + peer.name() + ": " + why.sentence());
         if (membership.isMember()) {
             lineage.createBacklogWithCurrentId();
         } else {

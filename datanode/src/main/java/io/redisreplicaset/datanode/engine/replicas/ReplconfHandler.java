@@ -120,12 +120,12 @@ public final class ReplconfHandler {
     private static String address(Invocation in, int index) {
         String address = in.text(index);
         if (address.length() > MAX_ADDRESS_LENGTH) {
-            throw new ErrorReply("ERR REPLCONF ip-address: wanted at most " + MAX_ADDRESS_LENGTH + " characters, got "
+            throw new ErrorReply("ERR REPLCONF ip-address: expected at most " + MAX_ADDRESS_LENGTH + " characters, got "
                     + address.length());
         }
-        // The address appears in a comma-separated INFO line.
+        // Reject characters that would break the comma-separated `slaveN:` line of INFO, which shows this address.
         if (address.chars().anyMatch(c -> c <= ' ' || c == ',')) {
-            throw new ErrorReply("ERR REPLCONF ip-address: wanted no blanks, control characters or commas");
+            throw new ErrorReply("ERR REPLCONF ip-address: must not contain spaces, control characters or commas");
         }
         return address;
     }
@@ -171,7 +171,8 @@ public final class ReplconfHandler {
     }
 
     private static void handleHello(Invocation in, int index, ReplicaPeer peer, Effects effects) {
-        // Not "ERR": the replica would take this for a standalone server, and replicate without an epoch.
+        // Reply NOPERM, not ERR: on ERR the replica would assume a standalone server, and replicate without epoch
+        // checks.
         if (in.node().membership().isMember() && !isFromANode(in)) {
             throw new ErrorReply("NOPERM REPLCONF replicaset is for the nodes of the set");
         }

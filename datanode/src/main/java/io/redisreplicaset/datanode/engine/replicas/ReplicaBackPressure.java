@@ -16,8 +16,8 @@ import java.util.List;
 ///
 /// An `Async` master slows them only for a member that it has dropped, whose full sync would otherwise loop.
 final class ReplicaBackPressure {
-    /// The flow-control window is 1/4 of the output buffer limit, because the write that crosses it may take another
-    /// 1/2.
+    /// Writes that await a quorum may fill 1/4 of the replica output buffer limit, because the one write that
+    /// crosses this threshold may take another 1/2.
     private static final int WINDOW_DIVISOR = 4;
 
     /// Represents "no limit" without overflowing when added to an offset.
@@ -57,7 +57,8 @@ final class ReplicaBackPressure {
         for (int i = 0; i < replicas.size(); i++) {
             pace = Math.min(pace, paceFor(replicas.get(i), threshold, hard, nowNanos));
         }
-        // Until its epoch marker is committed, a new master's window starts at its promotion offset.
+        // Count unacknowledged bytes from the quorum's offset, or from the promotion offset on a new master that has no
+        // quorum yet.
         long base = isQuorum
                 ? Math.max(commitOffset, core.succession().previousEnd())
                 : core.stream().offset();
@@ -94,13 +95,14 @@ final class ReplicaBackPressure {
         }
     }
 
-    /// Whether this replica is exempt from the soft output limit, which would abort the full sync that writers are
-    /// throttled for.
+    /// Whether this replica is exempt from the soft output buffer limit. It is while it resyncs after an overflow:
+    /// writers are throttled to let that full sync finish, and the soft limit would abort it.
     boolean waivesSoftLimit(ReplicaPeer peer, long nowNanos) {
         return peer.hello != null && pacing.isRetrying(peer.hello.nodeId(), nowNanos);
     }
 
-    /// Rate limiting needs a timer to wake the event loop. A full window does not, because the next ack wakes it.
+    /// Nanoseconds until rate-limited writers must be rechecked. Writers that wait for a quorum need no timer,
+    /// because the next ack wakes the event loop.
     long nanosUntilNextRun() {
         return flow.isPaced() && core.backPressure().isAtLimit() ? PACE_CHECK_NANOS : Long.MAX_VALUE;
     }

@@ -22,7 +22,7 @@ public final class ReplicaPeer {
     /// Whether the replica is known to support hash field TTLs. Redis 7.4 does, but cannot be told apart from 7.0.
     boolean supportsFieldTtls;
 
-    /// Null unless the replica supports commit notices.
+    /// Schedules the notices that tell this replica which offset a quorum has; null if it does not support them.
     @Nullable
     CommitFeed commits;
 
@@ -83,7 +83,7 @@ public final class ReplicaPeer {
     public ReplicaSession attachedSession() {
         ReplicaSession attached = session;
         if (attached == null) {
-            throw new IllegalStateException("client " + client.id() + " has not asked for the stream");
+            throw new IllegalStateException("client " + client.id() + " has not sent PSYNC or SYNC");
         }
         return attached;
     }

@@ -177,9 +177,7 @@ public final class ReplicaRegistry {
             ReplicaPeer peer = attached.get(i);
             if (!peer.supportsFieldTtls) {
                 core.log()
-                        .warning("Replica " + peer.name()
-                                + " is let go: fields of hashes expire here from now on, and it"
-                                + " has not said that it knows such. It may follow again once there are none");
+                        .warning("Disconnecting replica " + peer.name() + ": the data now has hash field TTLs, and the replica did not announce support for" + " them. Use Redis 8.0 or later, or remove them with HPERSIST");
                 drop(peer);
             }
         }
@@ -216,7 +214,8 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// A commit notice if one is due, otherwise the next slice of the stream.
+    /// The next bytes for a replica: a notice of the offset that a quorum has, if one is due, or else the next
+    /// slice of the replication stream.
     private @Nullable ByteBuf next(ReplicationStream.Cursor cursor, CommitFeed commits, long commitOffset) {
         OptionalLong notice =
                 commits.next(cursor.nextOffset() - 1, core.stream().offset(), commitOffset);
@@ -225,7 +224,8 @@ public final class ReplicaRegistry {
                 : cursor.nextUpTo(commits.boundary());
     }
 
-    /// The replica wants commit notices until `offset` is committed.
+    /// Records that the replica wants to be notified when a quorum has `offset`, so that it can release Pub/Sub
+    /// messages.
     public void awaitsCommit(ReplicaPeer peer, long offset) {
         if (peer.commits != null) {
             peer.commits.await(offset);
@@ -233,7 +233,8 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// The highest offset whose commit a replica has asked for. A relay asks its own upstream for it.
+    /// The highest offset for which a replica awaits the quorum's confirmation. In a replication chain, this node
+    /// passes the request on to its own upstream.
     public long awaitedOffset() {
         return awaitedOffset;
     }
@@ -308,7 +309,9 @@ public final class ReplicaRegistry {
         }
     }
 
-    /// @return false if no replica holds much more of the replication stream than the backlog keeps anyway
+    /// Frees memory by disconnecting the replica with the largest output buffer.
+    ///
+    /// @return false if no replica retains much more of the replication stream than the backlog does anyway
     private boolean dropFurthestBehind() {
         Optional<ReplicaPeer> furthest = attached.stream()
                 .filter(peer -> peer.heldBytes() > core.stream().capacityBytes() + MIN_RECOVERED_BYTES)
@@ -322,7 +325,7 @@ public final class ReplicaRegistry {
                 .warning("Client id=" + peer.client().id() + " addr="
                         + peer.client().connection().remoteAddress() + " (replica " + peer.name()
                         + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
-                        + peer.heldBytes() + " bytes wait for it");
+                        + peer.heldBytes() + " bytes are pending");
         backPressure.droppedAtLimit(peer);
         drop(peer);
     }

@@ -166,7 +166,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
                             + ProcessHandle.current().pid() + " to " + whileWritten + " replicas");
         }
         if (whenWhole > 0) {
-            core.log().notice("Full sync by way of a file begins, for " + whenWhole + " replicas");
+            core.log().notice("Starting a disk-based full sync for " + whenWhole + " replicas");
         }
     }
 
@@ -191,7 +191,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         long whenWhole = present == null ? 0 : present.count(false);
         present = null;
         if (whenWhole > 0) {
-            core.log().notice("Full sync: the file is written and goes to " + whenWhole + " replicas");
+            core.log().notice("Full sync: RDB file written, sending it to " + whenWhole + " replicas");
         }
     }
 
@@ -214,7 +214,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     private void giveUp(ReplicaGroup group, String why) {
-        core.log().warning("Full sync given up: " + why);
+        core.log().warning("Full sync aborted: " + why);
         for (FullSyncTransfer copy : group.transfers()) {
             if (!copy.isFullyWritten()) {
                 roster.drop(copy.replica());
@@ -229,7 +229,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
             for (FullSyncTransfer copy : group.transfers()) {
                 String failure = copy.failure();
                 if (failure != null) {
-                    core.log().warning("Full sync given up: " + failure);
+                    core.log().warning("Full sync aborted: " + failure);
                     roster.drop(copy.replica());
                 } else if (copy.sendAvailable()) {
                     end(group, copy, true);

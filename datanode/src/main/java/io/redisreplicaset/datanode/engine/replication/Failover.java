@@ -27,7 +27,7 @@ import java.util.Optional;
 final class Failover {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final String OF_A_SET =
-            "ERR This node belongs to a set: for another master, give the RedisReplicaSet the annotation"
+            "ERR This node belongs to a set: to change the master, annotate the " + "RedisReplicaSet with"
                     + " redisreplicaset.io/switchover-to=<node>";
 
     private sealed interface Stage {
@@ -87,7 +87,7 @@ final class Failover {
         if (in.count() != 2 || !in.is(1, "abort")) {
             begin(parseRequest(in));
         } else if (isUnderWay()) {
-            abort("a client has asked for that");
+            abort("a client sent FAILOVER ABORT");
         } else {
             throw new ErrorReply("ERR No failover in progress.");
         }
@@ -145,7 +145,7 @@ final class Failover {
         }
         core.log()
                 .notice("FAILOVER to " + order.target().map(Object::toString).orElse("any replica")
-                        + " begins: writes wait");
+                        + " started: pausing writes");
         replication.requestAcks();
         enter(new Stage.Waiting(order, core.clock().nanos()));
     }
@@ -172,7 +172,7 @@ final class Failover {
 
     void endOfIteration(long nowNanos) {
         if (!isUnderWay()) {
-            return; // the first run of a type switch generates a class, which would slow startup
+            return; // skip the type switch below: its first run generates a class, which slows startup
         }
         switch (stage) {
             case Stage.None _ -> {}
@@ -190,8 +190,8 @@ final class Failover {
     private void take(FailoverRequest.Step step) {
         switch (step) {
             case FailoverRequest.Step.Wait() -> {}
-            case FailoverRequest.Step.GiveUp() -> abort("no replica had everything in time");
-            case FailoverRequest.Step.HandOver(FailoverRequest.Address to) -> handOver(to, "it has everything");
+            case FailoverRequest.Step.GiveUp() -> abort("no replica caught up before the timeout");
+            case FailoverRequest.Step.HandOver(FailoverRequest.Address to) -> handOver(to, "the replica has caught up");
             case FailoverRequest.Step.Force(FailoverRequest.Address to) -> handOver(to, "time out exceeded");
         }
     }
@@ -214,7 +214,7 @@ final class Failover {
     }
 
     private void abort(String why) {
-        core.log().warning("FAILOVER is given up: " + why);
+        core.log().warning("FAILOVER aborted: " + why);
         replication.promote();
         enter(new Stage.None());
     }
@@ -227,7 +227,7 @@ final class Failover {
             throw new ErrorReply(OF_A_SET);
         }
         if (isUnderWay()) {
-            return; // the caller rejects it, like any PSYNC during a failover
+            return; // the caller rejects this PSYNC, like any other during a FAILOVER
         }
         if (!replication.isReplica() && !hasTakenOver(in)) {
             throw new ErrorReply("ERR PSYNC FAILOVER can't be sent to a master.");

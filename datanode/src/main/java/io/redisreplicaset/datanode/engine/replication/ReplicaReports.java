@@ -21,7 +21,7 @@ record ReplicaReports(
     @Override
     public void memberAcked(ReplicaPeer peer, String nodeId, long epoch, long offset) {
         if (!membership.acked(nodeId, epoch, offset)) {
-            log.warning("Replica " + peer.name() + " acked what can't be true, and is let go");
+            log.warning("Disconnecting replica " + peer.name() + ": it sent an invalid acknowledgement");
             roster.drop(peer);
             return;
         }

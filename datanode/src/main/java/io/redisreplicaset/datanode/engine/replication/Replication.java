@@ -156,7 +156,7 @@ public final class Replication
     private Connected connected() {
         Connected present = connected;
         if (present == null) {
-            throw new IllegalStateException("replication was not connected");
+            throw new IllegalStateException("connect() has not been called");
         }
         return present;
     }
@@ -287,7 +287,7 @@ public final class Replication
     @Override
     public void replconf(Invocation in) {
         if (in.client().isUpstream()) {
-            // An upstream sends only REPLCONF GETACK, optionally with a runtime state record.
+            // A master sends only REPLCONF GETACK. Extra arguments carry a cached script or `notify-keyspace-events`.
             core.runtimeState().applyRecord(in);
             if (in.count() > 1 && in.is(1, "getack")) {
                 sourceLink.orElse(follower()).ackWanted();
@@ -339,7 +339,7 @@ public final class Replication
 
     @Override
     public void changeId() {
-        core.log().warning("The replication id is changed on request: no replica can resume");
+        core.log().warning("Replication id changed on request: replicas that reconnect will need a full sync");
         lineage.renew();
     }
 
@@ -420,7 +420,8 @@ public final class Replication
         return Math.max(core.replyGate().awaitedOffset(), roster.awaitedOffset());
     }
 
-    /// Keeps sending the writes from before the script, so that they commit and a successor has them.
+    /// While a long script runs, keeps sending earlier writes to the replicas, so that they reach a quorum and
+    /// survive a failover.
     @Override
     public void duringScript(long nowNanos) {
         roster.pump(ports.membership().announceableOffset());

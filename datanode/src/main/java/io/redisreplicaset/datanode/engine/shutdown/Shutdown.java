@@ -127,8 +127,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         SignalOptions options = core.settings()
                 .get(signal.equals("SIGINT") ? Directives.SHUTDOWN_ON_SIGINT : Directives.SHUTDOWN_ON_SIGTERM);
         SaveOnExit how = options.saves() ? SaveOnExit.ALWAYS : SaveOnExit.BY_SAVE_POINTS;
-        // Members ignore `nosave`: a coordinator that stops all nodes relies on their saves, and cannot know each
-        // node's setting.
+        // Replica set members ignore `nosave`: when the operator stops all nodes, it relies on each one saving, and
+        // cannot know their settings.
         boolean skipsSave = options.doesNotSave() && !participants.member().isMember();
         try {
             shutdown(skipsSave ? SaveOnExit.NEVER : how, options.isImmediate(), options.isForced());
@@ -180,7 +180,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             finish();
             return;
         }
-        core.log().notice("Waiting for clients of the master that are passed on by this node.");
+        core.log().notice("Draining clients proxied to the master before shutting down.");
         deadlineNanos = core.clock().nanos() + PROXY_DRAIN_TIMEOUT_NANOS;
         stage = Stage.PASSAGES;
     }
@@ -236,7 +236,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         }
         snapshots.cancelAll("the node is shutting down");
         if (!snapshots.hasData()) {
-            core.log().notice("Not saving: the files on disk hold more than the memory does");
+            core.log().notice("Not saving: the data in memory is incomplete, so the files on disk are kept");
             // A partial load or a failed full sync must not overwrite the files on disk.
             save = SaveOnExit.NEVER;
         }
@@ -256,7 +256,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         try {
             snapshots.completeFlush();
         } catch (IOException interrupted) {
-            core.log().warning("The save behind FLUSHALL was not completed: " + interrupted.getMessage());
+            core.log().warning("The save after FLUSHALL was not completed: " + interrupted.getMessage());
         }
     }
 
@@ -287,8 +287,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         }
     }
 
-    /// Saves and exits. A member exits even if the save fails, since it has already disconnected its clients and its
-    /// upstream. It then restarts as not intact, and resyncs.
+    /// Saves and exits. A replica set member exits even if the save fails, since it has already disconnected its
+    /// clients and its upstream. After the restart it must resync before its data is trusted.
     private void leaveSet() {
         try {
             participants.member().stop();
@@ -368,13 +368,13 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     @Override
     public void crash() {
-        core.log().warning("The process ends at once, as if it had crashed by signal 11");
+        core.log().warning("Exiting immediately, as if it had crashed by signal 11");
         exit.halt(CRASH_CODE);
     }
 
     @Override
     public void abandon() {
-        core.log().warning("User requested shutdown in the middle of a script's changes: nothing of them is kept");
+        core.log().warning("User requested shutdown during a script that has written: discarding its writes");
         exit.halt(0);
     }
 

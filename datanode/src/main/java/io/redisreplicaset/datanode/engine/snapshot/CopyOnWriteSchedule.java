@@ -3,13 +3,16 @@ package io.redisreplicaset.datanode.engine.snapshot;
 /// Spreads a snapshot's copy-on-write budget over its progress, so that it finishes at any write rate. Writes wait
 /// while the snapshot holds more than the allowance. The caller passes in the time.
 final class CopyOnWriteSchedule {
-    /// The first writes each copy a block of the hash table, so much of the budget is available at once.
+    /// The share of the copy-on-write budget that is available at the start of a snapshot. It is large because each
+    /// early write copies a block of the hash table.
     private static final double INITIAL_SHARE = 0.6;
 
-    /// The share of the budget allowed at the end. The remainder absorbs a large write that overshoots the allowance.
+    /// The share of the copy-on-write budget that is available by the end of a snapshot. The rest absorbs a large
+    /// write that overshoots.
     private static final double FINAL_SHARE = 0.9;
 
-    /// The longest time that writes are blocked. After it they get 1/1024 of the remaining budget.
+    /// The longest time that writes wait for a snapshot. They are then granted 1/1024 of the remaining
+    /// copy-on-write budget.
     static final long MAX_HOLD_NANOS = 100_000_000;
 
     private static final int RELIEF_DIVISOR = 1024;

@@ -213,7 +213,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     @Override
     public void skipped(String what) {
-        core.log().notice("Passed over in the snapshot: " + what);
+        core.log().notice("Skipped while loading the RDB: " + what);
     }
 
     @Override
@@ -330,7 +330,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
                     throw new RdbFormatException(
                             reader.offset(),
                             "each element once",
-                            "key '" + shown(key.copy()) + "' with one of them twice");
+                            "key '" + shown(key.copy()) + "' with a duplicate element");
                 }
                 if (value.value().size() == 0) {
                     discardPending(value.value()); // a key without elements does not exist

@@ -141,7 +141,7 @@ public final class RdbStartupLoader implements EventLoopTask {
                 core.clock().nanos() + pause.toNanos());
         core.log()
                 .warning("Can't load " + failed.reader.path() + ": " + failed.load.failure()
-                        + ". It stays as it is, and is tried again in " + pause.toSeconds() + " s");
+                        + ". The file is unchanged. Retrying the load in " + pause.toSeconds() + " s");
     }
 
     @Override

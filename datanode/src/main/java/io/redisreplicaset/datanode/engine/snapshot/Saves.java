@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /// Writes the data to disk.
 public interface Saves {
-    /// Shorter saves report no progress, which would not be worth a status update of the RedisReplicaSet.
+    /// A save reports its progress only after running this long, because each report updates the RedisReplicaSet's
+    /// status.
     long LONG_SAVE_SECONDS = 10;
 
     /// Saves an RDB and blocks until it is on disk.

@@ -20,8 +20,8 @@ public record SnapshotFailure(Kind kind, String what, String reason) {
 
     static final SnapshotFailure NO_MEMORY = new SnapshotFailure(
             Kind.MEMORY,
-            "changes came faster than the snapshot could be written, and took all the memory that it may hold",
-            "changes came too fast");
+            "writes outpaced the snapshot and used up its copy-on-write memory",
+            "out of copy-on-write memory");
 
     static final SnapshotFailure SILENT_DISK = new SnapshotFailure(
             Kind.DISK,
@@ -29,7 +29,7 @@ public record SnapshotFailure(Kind kind, String what, String reason) {
             "the disk does not answer");
 
     static final SnapshotFailure ON_REQUEST =
-            new SnapshotFailure(Kind.DISK, "DEBUG FAIL-SAVE has ended it", "a client has asked for a failure");
+            new SnapshotFailure(Kind.DISK, "aborted by DEBUG FAIL-SAVE", "a client sent DEBUG FAIL-SAVE");
 
     static SnapshotFailure of(IOException refused) {
         return new SnapshotFailure(Kind.DISK, String.valueOf(refused.getMessage()), DiskErrorText.of(refused));

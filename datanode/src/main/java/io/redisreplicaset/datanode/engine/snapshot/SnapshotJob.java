@@ -65,7 +65,7 @@ final class SnapshotJob implements SnapshotExecutor.Job {
     private volatile long keysWritten;
     private volatile long progress;
 
-    // Written by the main thread.
+    // Controls for the job: written by the main thread, read by the snapshot thread.
     private volatile long keyDelayNanos;
     private volatile boolean isHurried;
     private volatile boolean isCancelled;

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /// keyspace, which the caller has emptied, while commands get -LOADING. The old data is freed before the first key is
 /// read, so that memory never holds both. Main thread only.
 public final class SnapshotLoad {
-    /// The maximum lag that a load throttled by `key-load-delay` may catch up on.
+    /// When `key-load-delay` throttles a load and it falls behind schedule, it makes up at most this much time.
     private static final long MAX_CATCH_UP_NANOS = 200_000_000;
 
     /// Receives events while an RDB is loaded.
@@ -155,6 +155,8 @@ public final class SnapshotLoad {
         return state;
     }
 
+    /// Does the next unit of the load: frees old data, resizes a hash table, or reads RDB input.
+    ///
     /// @return whether there was anything to do
     private boolean step() throws RdbFormatException {
         if (isClearing) {
@@ -208,7 +210,8 @@ public final class SnapshotLoad {
         filler.insert();
         target.endCommand();
         if (delay > 0 && filler.keysLoaded() > keysBefore) {
-            // Catch up after late iterations: at one key per iteration, a busy node would load many times slower.
+            // Keep to the `key-load-delay` schedule after a slow event-loop iteration. At one key per iteration, a busy
+            // node would load many times slower than configured.
             long now = core.clock().nanos();
             lastKeyNanos = keysBefore == 0 ? now : Math.max(lastKeyNanos + delay, now - MAX_CATCH_UP_NANOS);
         }
@@ -269,7 +272,7 @@ public final class SnapshotLoad {
     /// Stops the load. Keys loaded in place remain; a temporary keyspace that was not swapped in is freed.
     public void cancel() {
         if (state == State.LOADING) {
-            fail("it was given up");
+            fail("the load was cancelled");
         } else if (mode.isAside) {
             discardTarget();
         }
@@ -304,7 +307,7 @@ public final class SnapshotLoad {
     /// Swaps the temporary keyspace in as the live one. Transactions that WATCH a key present in either one fail.
     public void adopt() {
         if (state != State.LOADED || !mode.isAside) {
-            throw new IllegalStateException("there is no whole snapshot aside to adopt");
+            throw new IllegalStateException("adopt() requires a completed load into a temporary keyspace");
         }
         for (Database before : core.keyspace().databases()) {
             core.watches()
@@ -358,7 +361,7 @@ public final class SnapshotLoad {
         return filler.keysExpired();
     }
 
-    /// Unix time in milliseconds.
+    /// When the load started, as Unix time in milliseconds.
     public long startedMillis() {
         return startedMillis;
     }

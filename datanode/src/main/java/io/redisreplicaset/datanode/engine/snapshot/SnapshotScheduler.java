@@ -149,7 +149,8 @@ public final class SnapshotScheduler implements EventLoopTask {
         return running == null && nowNanos - backoffUntilNanos >= 0 && !awaitsDefrag(nowNanos);
     }
 
-    /// A snapshot suspends defragmentation, so retries would otherwise keep failing for the same lack of memory.
+    /// Whether the retry of a snapshot that ran out of memory should wait for defragmentation. A snapshot suspends
+    /// defragmentation, so an immediate retry would fail the same way.
     private boolean awaitsDefrag(long nowNanos) {
         return memory.ranOutOfBudget()
                 && nowNanos - backoffUntilNanos < MAX_DEFRAG_WAIT_NANOS
@@ -268,7 +269,7 @@ public final class SnapshotScheduler implements EventLoopTask {
             }
             case SnapshotJob.End.IoFailure(IOException why) -> notifyListeners(ended, SnapshotFailure.of(why));
             case SnapshotJob.End.Fault(Throwable cause) ->
-                throw new IllegalStateException("the reader of a snapshot met a fault of its own", cause);
+                throw new IllegalStateException("unexpected exception in the snapshot thread", cause);
         }
     }
 

@@ -104,9 +104,9 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
         isFlushSave = false;
         if (!isInTransaction && !scheduler.isBusy()) {
-            // This save covers the FLUSHALL too. If it queued, the client would take the other save's LASTSAVE for its
-            // own.
-            cancelBackground("BGSAVE takes the place of the save behind FLUSHALL");
+            // Cancel any save that FLUSHALL started, since this BGSAVE covers it. If BGSAVE queued instead, its client
+            // would see LASTSAVE change too early.
+            cancelBackground("BGSAVE supersedes the save after FLUSHALL");
         }
         if (isInTransaction || !scheduler.isIdle()) {
             isScheduled = true;
@@ -135,8 +135,8 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         }
         file.saveAs(core.settings().get(Directives.DB_FILENAME));
         if (isFlushSave) {
-            // Clients see this save as part of FLUSHALL, as in Redis. A failed save is retried whatever the dirty
-            // count.
+            // Reset the dirty count now, because in Redis it is 0 once FLUSHALL returns. A failed save is retried
+            // regardless of the count.
             core.stats().dirty = 0;
         }
         saving = new Saving(file, core.stats().dirty, isFlushSave);
@@ -175,7 +175,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
                 status.failed(why.reason());
             }
             case MEMORY -> {
-                core.log().warning("Background saving ended early, and is tried again: " + why.what());
+                core.log().warning("Background saving ended early, and will be retried: " + why.what());
                 status.endedEarly();
             }
             case CANCELLED -> core.log().warning("Background saving cancelled: " + why.what());
@@ -222,13 +222,13 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
                 scheduler.awaitEnd();
             }
         } catch (IOException interrupted) {
-            core.log().warning("The save behind FLUSHALL was not completed: " + interrupted.getMessage());
+            core.log().warning("The save after FLUSHALL was not completed: " + interrupted.getMessage());
         }
     }
 
     @Override
     public void dataIsReplaced() {
-        cancelBackground("the data is replaced by that of the upstream");
+        cancelBackground("a full sync is replacing the data");
     }
 
     /// Cancels a background save, keeping the previous file and status. Full syncs that share the snapshot job
@@ -312,7 +312,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             return;
         }
         if (status.mustRetry()) {
-            core.log().notice("The last save came to nothing. Saving again...");
+            core.log().notice("The last save did not complete. Saving again...");
             begin();
             return;
         }

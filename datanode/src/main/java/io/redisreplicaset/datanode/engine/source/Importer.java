@@ -24,8 +24,10 @@ public final class Importer implements EventLoopTask {
     private long lastGrownNanos;
     private boolean hasAppended;
 
-    /// @param epoch the only master epoch in which these credentials are used: the Secrets may change before a later
-    ///     one
+    /// The connection settings for the external server to import from.
+    ///
+    /// @param epoch the only master epoch in which these credentials are used: the Secrets may change before a
+    ///     later one
     private record SourceConfig(SourceAccess access, UpstreamConnection.Connector connector, long epoch) {}
 
     public Importer(EngineCore core, SourcePorts ports, SourcePorts.Member member) {
@@ -72,7 +74,7 @@ public final class Importer implements EventLoopTask {
     void force() {
         unlink();
         member.applyEffects(member.side().cutOver());
-        outcome = "forced: what the source had beyond this is not here, and it was not closed for writes";
+        outcome = "forced: writes not yet received from the source are missing, and the source was " + "not closed for writes";
         core.log().warning("Cut over, " + outcome);
     }
 
@@ -91,8 +93,8 @@ public final class Importer implements EventLoopTask {
             lastOffset = core.stream().offset();
             lastGrownNanos = nowNanos;
         }
-        // Replicas time out on an idle link. Send a marker as keepalive: a PING would count towards the source's
-        // offset.
+        // Keep the replicas from timing out while the external source is silent. The keepalive is an epoch marker,
+        // because a PING would be counted as part of the source's replication offset.
         long silenceNanos = core.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND / 3;
         if (nowNanos - lastGrownNanos > silenceNanos) {
             member.applyEffects(side.reached(side.position().orElseThrow()));
@@ -121,7 +123,8 @@ public final class Importer implements EventLoopTask {
         }
     }
 
-    /// Requests another iteration at once after appending to the stream: replicas were already flushed in this one.
+    /// Returns 0 if imported data was just appended to the replication stream: replicas were already served in this
+    /// event-loop iteration, so another is needed to send it.
     @Override
     public long nanosUntilNextRun(long nowNanos) {
         if (session.isEmpty()) {

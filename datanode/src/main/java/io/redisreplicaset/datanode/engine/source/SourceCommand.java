@@ -77,10 +77,11 @@ public final class SourceCommand {
         }
     }
 
-    /// Checks the data set ID in the command: a user's approval applies only to the data that the user saw.
+    /// Rejects a destructive import command unless it names the current data set's ID, because a user's approval
+    /// applies only to the data that the user saw.
     private void requireName(Invocation in) {
         if (!in.text(ARGUMENT).equals(importer.dataName())) {
-            throw new ErrorReply("OTHERDATA wanted " + importer.dataName() + ", got '" + in.text(ARGUMENT) + "'");
+            throw new ErrorReply("OTHERDATA expected " + importer.dataName() + ", got '" + in.text(ARGUMENT) + "'");
         }
     }
 
@@ -88,7 +89,7 @@ public final class SourceCommand {
         in.secret(ARGUMENT);
         // Read as bytes: with certificates, the argument exceeds the size limit for text arguments.
         String text = password.unseal(new String(in.bytes(ARGUMENT), StandardCharsets.US_ASCII))
-                .orElseThrow(() -> new ErrorReply("ERR the access is not sealed with the password of this node"));
+                .orElseThrow(() -> new ErrorReply("ERR the source's connection settings are not sealed with this node's internal " + "password"));
         try {
             importer.link(SourceAccess.parse(text));
         } catch (IllegalArgumentException invalid) {
@@ -104,7 +105,7 @@ public final class SourceCommand {
                 }
             }
             case "cancel" -> importer.cancelCutover();
-            default -> throw new ErrorReply("ERR cutover: wanted safe, unfenced or cancel, got '" + how + "'");
+            default -> throw new ErrorReply("ERR cutover: expected safe, unfenced or cancel, got '" + how + "'");
         }
     }
 }

@@ -120,11 +120,11 @@ final class SourceControlConnection {
                     replies.add(reply);
                 }
             } catch (RespProtocolException strange) {
-                disconnect(access + " does not answer as a Redis does: " + strange.getMessage());
+                disconnect(access + " sent an invalid RESP reply: " + strange.getMessage());
                 return;
             }
             if (replies.size() > awaited) {
-                disconnect(access + " says what nobody has asked for");
+                disconnect(access + " sent an unexpected reply");
             } else if (replies.size() == awaited && awaited > 0) {
                 handleReplies();
             }
@@ -175,7 +175,7 @@ final class SourceControlConnection {
 
         @Override
         public void closed() {
-            String hint = isLoggedIn ? "" : " at once: does it ask for TLS, or for a certificate?";
+            String hint = isLoggedIn ? "" : " immediately: check whether it requires TLS or a client certificate";
             disconnect(access
                     + firstError().map(error -> " answers " + error).orElse(" has closed the connection" + hint));
         }

@@ -218,7 +218,8 @@ final class SourceSession implements SourceControlConnection.Listener {
             return SourceReport.Link.NONE;
         }
         LinkReport link = LinkReport.of(follower, nowNanos);
-        // Report divergence only after a fresh INFO, which may still show that the source contains our position.
+        // Report that the source has diverged only after a fresh INFO from it, which may still show that it has
+        // everything imported so far.
         boolean isDiverged =
                 sink.refusal().filter(SourceSink.Refusal::isDiverged).isPresent()
                         && !follower.isFollowing()

@@ -119,7 +119,7 @@ final class SourceSink implements ReplicationSink {
             refusal = Optional.of(new Refusal("the source is this set itself, or a replica of it", false));
         } else if (!FullSyncPolicy.allows(held, core.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
             refusal = Optional.of(new Refusal(
-                    "the source may lack what this set holds: it offers " + new SourcePosition(id.get(), offset)
+                    "the source may be missing writes that this set holds: it offers " + new SourcePosition(id.get(), offset)
                             + ", and the set holds " + held.orElseThrow(),
                     true));
         }
@@ -128,7 +128,7 @@ final class SourceSink implements ReplicationSink {
 
     @Override
     public UpstreamLoad beginFullSync(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
-        core.log().notice("A copy of the source " + access + " is loaded beside the data");
+        core.log().notice("Loading a full sync from the source " + access + " into a temporary keyspace");
         return UpstreamLoad.beside(ports.loads(), new FullSync(new SourcePosition(id.orElseThrow(), offset)), framing);
     }
 
@@ -161,7 +161,7 @@ final class SourceSink implements ReplicationSink {
         public void failed() {
             boolean isGivenUp = isCurrent() && member.side().position().isEmpty();
             if (isGivenUp && ports.loads().lastLackedMemory() && core.holdsData()) {
-                core.log().warning("There is no room for the copy beside the data that were given up: they go first");
+                core.log().warning("Not enough memory for both the full sync and the data that it replaces: dropping" + " the old data first");
                 ports.stopReaders().run();
                 core.dropData();
                 ports.lineage().renew();
@@ -209,7 +209,8 @@ final class SourceSink implements ReplicationSink {
         bytes.writeTo(core.stream());
     }
 
-    /// Replaces an epoch marker from the source with one of our own: foreign or forged epochs must not reach replicas.
+    /// Handles an epoch marker (the stream entry that starts a master's term) from the import source by appending
+    /// one of our own instead: foreign or forged epochs must not reach the replicas.
     @Override
     public void markerApplied(String marker, byte[] bytes, int offset, int length) {
         SourcePosition before = member.side().position().orElseThrow();

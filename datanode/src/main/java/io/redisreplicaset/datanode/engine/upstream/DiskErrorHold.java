@@ -29,9 +29,9 @@ final class DiskErrorHold {
                 && !membership.isMember()
                 && !core.settings().isOn(Directives.REPLICA_IGNORE_DISK_ERRORS);
         if (holds && !wasHolding) {
-            core.log().warning("Nothing from MASTER is applied while the disk fails: replica-ignore-disk-write-errors");
+            core.log().warning("Pausing replication from MASTER because disk writes fail. Fix the disk, or set " + "replica-ignore-disk-write-errors yes");
         } else if (wasHolding && !holds) {
-            core.log().notice("The stream from MASTER is applied again");
+            core.log().notice("Resuming replication from MASTER");
         }
         wasHolding = holds;
         return holds;

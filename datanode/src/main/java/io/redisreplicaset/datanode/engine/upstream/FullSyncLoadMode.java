@@ -22,7 +22,7 @@ enum FullSyncLoadMode {
     /// The RDB does not state its memory use, or was written by a server that measures it differently.
     static final long UNKNOWN = -1;
 
-    /// Allows an extra 1/16 for fragmentation.
+    /// When checking whether the new data fits beside the old, 1/16 is added to its size for fragmentation.
     private static final int SPARE_DIVISOR = 16;
 
     /// @param copyBytes the memory that the new data will use, or [#UNKNOWN]

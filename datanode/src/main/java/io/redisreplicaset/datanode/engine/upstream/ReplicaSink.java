@@ -46,7 +46,8 @@ public record ReplicaSink(
     @Override
     public void warned(String line) {}
 
-    /// Always accepts: a member can check a full sync's origin only from the epoch marker inside the RDB.
+    /// Never rejects a full sync before the transfer: which replica set and epoch it comes from is known only once
+    /// the RDB has been read.
     @Override
     public Optional<String> fullSyncRefusal(Optional<ReplicationId> id, long offset) {
         return Optional.empty();
@@ -108,7 +109,7 @@ public record ReplicaSink(
         applied(bytes, offset, length);
         if (!membership.markerApplied(marker, core.stream().offset())) {
             // Unreachable: `mayContinueWith` accepted this marker before it was executed.
-            throw new IllegalStateException("the marker of an accepted history was refused: " + marker);
+            throw new IllegalStateException("epoch marker rejected after it passed validation: " + marker);
         }
     }
 

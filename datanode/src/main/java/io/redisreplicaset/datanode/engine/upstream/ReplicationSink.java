@@ -55,7 +55,8 @@ public interface ReplicationSink {
 
     void database(int index);
 
-    /// Whether this epoch marker may be applied. Called before it is executed.
+    /// Whether this epoch marker (the stream entry that starts a master's term) may follow this node's data. Called
+    /// before it is applied.
     boolean mayContinueWith(String marker);
 
     /// Receives replication stream bytes whose commands have been applied.
@@ -63,7 +64,8 @@ public interface ReplicationSink {
 
     void applied(Chunks bytes);
 
-    /// The upstream's commit offset; see [io.redisreplicaset.datanode.replication.CommitNotice].
+    /// Called when the upstream reports that a quorum has the stream up to `offset`; see
+    /// [io.redisreplicaset.datanode.replication.CommitNotice].
     default void committed(long offset) {}
 
     /// Receives the bytes of exactly one epoch marker, after it has been applied.

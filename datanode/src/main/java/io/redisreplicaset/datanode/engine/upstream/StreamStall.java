@@ -55,7 +55,7 @@ final class StreamStall {
         return NANOSECONDS.toMillis(Math.max(heldNanos, behindNanos));
     }
 
-    /// Empty if there is no stall.
+    /// Why the replica is not applying the replication stream; empty if it is not stalled.
     String reason(long nowNanos) {
         if (millis(nowNanos) == 0) {
             return "";

@@ -150,7 +150,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         disk.remove(
                 directory,
                 fileName,
-                why -> core.log().warning("Could not remove " + fileName + ", the next start will: " + why));
+                why -> core.log().warning("Could not remove " + fileName + " (it will be removed at the next startup): " + why));
     }
 
     @Override
@@ -177,7 +177,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         BackgroundSnapshotReader open = reader;
         if (open == null) {
             open = disk.read(directory, fileName, () -> {})
-                    .orElseThrow(() -> new IOException(fileName + ", just written, is not there any more"));
+                    .orElseThrow(() -> new IOException(fileName + " disappeared after it was written"));
             reader = open;
             if (!keepsFile) {
                 removeFile();
@@ -195,7 +195,8 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
                 return Progress.REFUSED;
             }
             target.empty();
-            // Redis loads this many bytes before it serves clients, so a smaller RDB must not cause -LOADING.
+            // For a small RDB, make clients wait instead of replying -LOADING. Redis loads this many bytes before it
+            // serves any client, so its clients never see that error.
             if (open.size() < core.settings().whole(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
                 target.holdClients();
             }

@@ -85,7 +85,7 @@ public final class UpstreamFollower {
         feed(new LinkEvent.Follow(host, port));
     }
 
-    /// Whether the upstream is asked to take over as master when the next connection opens.
+    /// Sets whether the next PSYNC carries the FAILOVER option, which asks the upstream to take over as master.
     public void handsOver(boolean wanted) {
         handsOver = wanted;
     }
@@ -241,8 +241,8 @@ public final class UpstreamFollower {
                 String why = endLoad();
                 feed(new LinkEvent.ApplyFailed(
                         membership.isMember()
-                                ? "could not take the copy of its master: " + why
-                                : "gave the copy up. Internal error in RDB from MASTER: " + why));
+                                ? "could not load the full sync from its master: " + why
+                                : "aborted the full sync. Internal error in RDB from MASTER: " + why));
             }
         }
     }
@@ -263,7 +263,7 @@ public final class UpstreamFollower {
         if (running != null) {
             running.cancel();
             core.log()
-                    .warning("Internal error in RDB from MASTER: it broke off after "
+                    .warning("Internal error in RDB from MASTER: the transfer was interrupted after "
                             + (reader == null ? 0 : reader.bytesRead()) + " bytes");
         }
     }
@@ -376,12 +376,14 @@ public final class UpstreamFollower {
             return ofEngine;
         }
         if (diskErrors.holdsStream()) {
-            return "the disk refuses writes";
+            return "disk writes are failing";
         }
-        return sink.holdsStream() ? "the set holds writes" : "";
+        return sink.holdsStream() ? "the set has paused writes" : "";
     }
 
-    /// @return the number of bytes consumed: none
+    /// Leaves the upstream's input unread, and records why replication is stalled.
+    ///
+    /// @return the number of bytes consumed, always 0
     private int hold(String reason) {
         stall.held(reason, core.clock().nanos());
         return 0;
@@ -441,8 +443,8 @@ public final class UpstreamFollower {
         feed(new LinkEvent.ApplyFailed(obstacle.what()));
     }
 
-    /// This node's role in the PSYNC request. A member never counts as a former master: the coordinator assigns its
-    /// upstream, and epochs validate that.
+    /// Whether this node sends PSYNC as a replica, a former master, or a master running FAILOVER. A replica set
+    /// member never counts as a former master: the operator assigns its upstream, and epochs validate that.
     private LinkEvent.RequesterRole asker() {
         if (handsOver) {
             return LinkEvent.RequesterRole.RESIGNING_MASTER;
@@ -480,7 +482,8 @@ public final class UpstreamFollower {
     private void ack(String probe) {
         UpstreamConnection open = connection;
         if (open != null && link.isConnected() && !link.isOldProtocol()) {
-            // An ack would make a replica that applies nothing count for `min-replicas-to-write`.
+            // Send no ACK while a disk error pauses replication, or this replica would still count for
+            // `min-replicas-to-write`.
             if (!diskErrors.holdsStream()) {
                 writer.ack(open, sink.offset(), sink.syncedOffset(), link.upstreamIsMember(), probe);
             }

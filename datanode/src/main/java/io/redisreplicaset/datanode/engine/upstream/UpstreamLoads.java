@@ -83,7 +83,8 @@ public final class UpstreamLoads {
 
     private UpstreamLoad forMember(RdbMetadata facts, UpstreamTarget target, long expectedBytes)
             throws UpstreamMemberLoad.Refusal {
-        // Trust `used-mem` only with an epoch marker: then a member wrote the RDB, and it measures memory as we do.
+        // Trust the RDB's `used-mem` field only if a replica set member wrote it, which an epoch marker shows. Redis
+        // measures memory differently.
         long copyBytes = facts.marker().isPresent() ? facts.memoryBytes() : FullSyncLoadMode.UNKNOWN;
         LoadMemoryBudget budget = core.memoryUse().loadBudget();
         return switch (FullSyncLoadMode.of(membership.mustKeepData(), copyBytes, loads.lastLackedMemory(), budget)) {
@@ -94,7 +95,7 @@ public final class UpstreamLoads {
             }
             case BESIDE_THE_DATA -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
             case IN_A_FILE_FIRST -> {
-                core.log().notice("There is no room for two sets of data: the copy goes to a file first");
+                core.log().notice("Not enough memory for both the old and the new data: saving the full sync to " + "disk first");
                 yield new UpstreamFileLoad(core, loads, target, disk, false);
             }
         };

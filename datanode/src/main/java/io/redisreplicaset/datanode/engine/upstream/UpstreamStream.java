@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Applies the replication stream and forwards its bytes unchanged to the [ReplicationSink]. If a command fails:
 ///
 /// ```
-///   replica set member   the offset stops before the command, #obstacle is set, and the link closes
+///   replica set member   the offset stops before the command, #applyError is set, and the link closes
 ///   standalone replica   the error is logged and counted; `propagation-error-behavior` may stop the node
 /// ```
 /// A member's ack guarantees that it holds a write. So a failed command must never be included in an offset that it
@@ -47,7 +47,7 @@ final class UpstreamStream implements StreamReader.Applier {
     private boolean hasApplied;
     private boolean hasBegun;
 
-    /// The last commit offset that was reported on this link, and the last one that was asked for.
+    /// The last offset that the upstream reported as held by a quorum, and the last one that this node asked about.
     private long commitOffset = CommitNotice.UNTRACKED;
 
     private long requestedOffset;
@@ -134,8 +134,8 @@ final class UpstreamStream implements StreamReader.Applier {
         return answer;
     }
 
-    /// Whether commit notices up to `offset` still have to be requested. False if the upstream has sent no notice: it
-    /// may be an older release, which would close the link on the request.
+    /// Whether this node still has to ask the upstream to report when a quorum has `offset`. False if the upstream
+    /// has never sent such a report: it may be an older release, which would close the link on the request.
     boolean hasToRequestCommit(long offset) {
         return offset > commitOffset && offset > requestedOffset;
     }
@@ -158,14 +158,14 @@ final class UpstreamStream implements StreamReader.Applier {
         }
         if (request.count() > 0) {
             if (!hasBegun) {
-                // An upstream that reports commits does so before its first command.
+                // A command came before any quorum offset, so this upstream does not report them: stop waiting for one.
                 committed(CommitNotice.UNTRACKED);
             }
             noteMarker(request);
             if (marker != null && !sink.mayContinueWith(marker)) {
                 marker = null;
                 applyError = new ApplyError(
-                        "can't continue its history with the marker of its master", ApplyError.Kind.FOREIGN_MARKER);
+                        "rejected an epoch marker from its master that does not continue its replication " + "stream", ApplyError.Kind.FOREIGN_MARKER);
                 return After.STOP;
             }
             requireDatabase(request);
@@ -230,7 +230,7 @@ final class UpstreamStream implements StreamReader.Applier {
         }
         if (panics()) {
             throw new IllegalStateException(
-                    "propagation-error-behavior asks for a stop: this node " + failed.describe());
+                    "stopping because of propagation-error-behavior: this node " + failed.describe());
         }
     }
 
@@ -264,7 +264,7 @@ final class UpstreamStream implements StreamReader.Applier {
 
     @Override
     public boolean appliedAlone(byte[] bytes, int offset, int length) {
-        String text = Objects.requireNonNull(marker, "only a marker is told alone");
+        String text = Objects.requireNonNull(marker, "appliedAlone() requires an epoch marker");
         marker = null;
         if (isOver) {
             return false;

@@ -49,7 +49,7 @@ final class UpstreamTarget implements FullSyncListener {
         if (!isOfThisHistory && !membership.isMember()) {
             enterLoading();
         }
-        core.log().notice("MASTER <-> REPLICA sync: Loading DB in memory, beside the data of before");
+        core.log().notice("MASTER <-> REPLICA sync: Loading DB in memory, alongside the old data");
     }
 
     /// Drops the old data and stops everything that reads its replication stream.
@@ -67,7 +67,7 @@ final class UpstreamTarget implements FullSyncListener {
     public String refusal(Optional<String> marker) {
         return membership.mayReplaceDataBy(marker, offset)
                 ? ""
-                : "it is of another set, or behind the data that this node holds already";
+                : "it belongs to another set, or is older than this node's data";
     }
 
     @Override
@@ -90,7 +90,7 @@ final class UpstreamTarget implements FullSyncListener {
         facts.marker().ifPresent(marker -> {
             if (!membership.markerApplied(marker, offset)) {
                 // Unreachable: `mayReplaceDataBy` accepted this marker before the swap.
-                throw new IllegalStateException("the marker of an accepted snapshot was refused: " + marker);
+                throw new IllegalStateException("the RDB's epoch marker was rejected after it passed validation: " + marker);
             }
         });
     }
