@@ -11,7 +11,7 @@ import java.util.Optional;
 /// ```
 /// From `Spreading` on it cannot be aborted: the new configuration is on disk and in every hello message.
 final class Failover {
-    /// The delay before the next failover attempt if the vote could not be saved.
+    /// The delay before the next failover attempt if this Sentinel could not save its own vote to `sentinel.conf`.
     private static final long DISK_RETRY_MILLIS = 5000;
 
     private sealed interface Stage {}
@@ -141,7 +141,8 @@ final class Failover {
         group.configEpoch = epoch;
         enter(new Spreading(chosen, new ReplicaReconfiguration(group, chosen)));
         if (!self.save()) {
-            // Abort, or clients would write to a master that this Sentinel forgets and demotes after a restart.
+            // Abort the failover, because the new master could not be saved to `sentinel.conf`. Clients would otherwise
+            // write to a master that this Sentinel forgets and demotes after a restart.
             group.configEpoch = epochBefore;
             abort("not-saved");
             return;
@@ -155,8 +156,8 @@ final class Failover {
         group.scheduleHellos();
     }
 
-    /// Reconfigures the other replicas, then switches. If the new master is already down, switches immediately so that
-    /// it can be failed over too.
+    /// Points the other replicas at the promoted one, then ends the failover with `+switch-master`. If the new
+    /// master is already down, ends it immediately so that the next failover can start.
     private void reconfigureReplicas(Spreading spreading) {
         if (!spreading.chosen().isDown && !spreading.others().advance()) {
             if (!isOverdue()) {
@@ -184,7 +185,8 @@ final class Failover {
         group.failover = null;
     }
 
-    /// An elected leader keeps requesting votes, because a Sentinel that votes for it starts no competing failover.
+    /// Whether this Sentinel still requests votes. It continues after winning, until the replica is promoted,
+    /// because a Sentinel that has voted for it starts no competing failover.
     boolean wantsVotes() {
         return !(stage instanceof Spreading);
     }

@@ -30,8 +30,9 @@ final class Gossip {
                     adopt(group, hello);
                 }
             } else if (group != null && hello.configEpoch() > self.epoch && !group.master.isAt(hello.master())) {
-                // The epoch is too far ahead to adopt, but redis-sentinel accepts any epoch, so the failover may be
-                // real.
+                // The hello names another master, with an epoch too far ahead to adopt. redis-sentinel accepts any
+                // epoch, so that failover may be real: mark our master as disputed, which suspends pointing replicas at
+                // it.
                 group.disputedAt = self.now;
             }
         });
@@ -74,7 +75,8 @@ final class Gossip {
         }
     }
 
-    /// Adopts a newer configuration. Ends this Sentinel's own failover, which started from an outdated one.
+    /// Adopts the master from a hello message with a higher config epoch. Cancels this Sentinel's own failover,
+    /// which started from an outdated configuration.
     private static void adopt(MonitoredMaster group, Hello hello) {
         if (!group.servingMaster().isMaster()) {
             group.switchTo(group.servingMaster().address);

@@ -9,8 +9,9 @@ import java.util.Map;
 /// ODOWN detection and leader election among the Sentinels of one master. Both use IS-MASTER-DOWN-BY-ADDR, to which a
 /// candidate adds its id to request a vote.
 final class LeaderElection {
-    /// Staggers candidacies in id order, because all Sentinels detect a killed master at the same time. Long enough for
-    /// one candidate's vote request to arrive before the next candidate starts.
+    /// The delay between the election starts of successive Sentinels, in id order. All detect a killed master at
+    /// the same time and would split the vote. Long enough for one vote request to arrive before the next candidate
+    /// starts.
     private static final long STAGGER_MILLIS = 150;
 
     /// The interval for querying peers right after SDOWN, when they are likely to reach SDOWN soon as well.

@@ -71,7 +71,8 @@ final class Link {
         ownIp = localIp;
         List<String> login = settings.login().get();
         if (!login.isEmpty()) {
-            // Ignore the reply: a wrong password shows in later replies, and the server may no longer require one.
+            // Ignore the reply to AUTH: a wrong password makes later commands fail anyway, and the server may no longer
+            // require one.
             send(IGNORE_REPLY, "AUTH", login.toArray(String[]::new));
         }
         send(IGNORE_REPLY, "CLIENT", "SETNAME", "sentinel-" + self.id.substring(0, 8) + "-" + purpose);

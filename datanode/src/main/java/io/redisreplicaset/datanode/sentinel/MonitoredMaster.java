@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of one monitored master name: the master, its replicas and the other Sentinels that monitor it.
 final class MonitoredMaster {
-    /// Each instance costs connections and a line in the config file, and untrusted sources can announce any number.
+    /// Limits the replicas tracked per master. Each costs connections and a line in the config file, and an
+    /// untrusted server can announce any number.
     static final int MAX_REPLICAS = 256;
 
     static final int MAX_PEERS = 128;
 
-    /// Excludes commas and whitespace, which delimit hello messages and events.
+    /// A valid master name. It has no commas or whitespace, which delimit the fields of hello messages and events.
     private static final Pattern NAME = Pattern.compile("[^,\\s\\p{Cntrl}]{1,256}");
 
     final SentinelContext self;
@@ -58,7 +59,7 @@ final class MonitoredMaster {
             throw new SentinelException("ERR Quorum must be 1 or greater.");
         }
         if (!NAME.matcher(name).matches()) {
-            throw new SentinelException("ERR A master's name has 1 to 256 characters, and no blanks or commas");
+            throw new SentinelException("ERR A master name must have 1 to 256 characters and no whitespace or commas");
         }
         if (self.groups.containsKey(name)) {
             throw new SentinelException("ERR Duplicate master name.");
@@ -120,7 +121,8 @@ final class MonitoredMaster {
         return failover == null ? master : failover.promoted().orElse(master);
     }
 
-    /// Whether the master is healthy and undisputed, so that it is safe to point replicas at it.
+    /// Whether it is safe to point replicas at the master: it is healthy, and no other Sentinel has recently
+    /// announced a different one.
     boolean hasHealthyMaster() {
         return failover == null
                 && self.since(disputedAt) > 4 * self.millis(SentinelTimer.PUBLISH_PERIOD)
@@ -146,9 +148,9 @@ final class MonitoredMaster {
                 && replicas.add(new Server(this, address, false));
     }
 
-    /// Frees a slot if the list is full, as happens when pods keep returning with new addresses. Evicts the replica
-    /// that has been down longest, except any that the master lists and would re-add. Evicts none during a
-    /// failover.
+    /// Returns whether another replica can be tracked. If the list is full, as happens when pods keep returning
+    /// with new addresses, evicts the replica that has been down longest. Evicts none during a failover, and none
+    /// that the master's INFO still lists.
     private boolean ensureReplicaSlot() {
         if (replicas.size() == MAX_REPLICAS && failover == null) {
             replicas.stream()
@@ -249,7 +251,9 @@ final class MonitoredMaster {
         self.scripts.add(options.text(Option.NOTIFICATION_SCRIPT), event, payload);
     }
 
-    /// @param part `leader` or `observer`
+    /// Queues the `client-reconfig-script` for a change of master.
+    ///
+    /// @param part this Sentinel's role in the failover: `leader` or `observer`
     void reconfigureClients(String part, Address from, Address to) {
         self.scripts.add(
                 options.text(Option.CLIENT_RECONFIG_SCRIPT),

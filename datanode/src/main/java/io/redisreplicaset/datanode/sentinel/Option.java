@@ -79,9 +79,9 @@ enum Option {
             case SWITCH -> "yes or no";
             case HOST -> "a host";
             case PORT -> "a port";
-            case POSITIVE -> "a number from 1 up";
-            case NATURAL -> "a number from 0 up";
-            case SCRIPT -> "a file that can be executed";
+            case POSITIVE -> "a positive integer";
+            case NATURAL -> "a non-negative integer";
+            case SCRIPT -> "an executable file";
             case LOGIN -> "a word";
         };
     }

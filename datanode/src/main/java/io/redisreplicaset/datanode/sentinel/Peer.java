@@ -29,7 +29,8 @@ final class Peer extends Instance {
         return given.isEmpty() && !own.isEmpty() ? List.of(own) : given;
     }
 
-    /// A down report stays valid for five query periods, so that one lost reply has no effect.
+    /// Whether this peer recently reported the master as down. A report stays valid for five query periods, so that
+    /// one lost reply has no effect.
     boolean reportsMasterDown() {
         return self.since(reportedDownAt) <= 5 * self.millis(SentinelTimer.ASK_PERIOD);
     }

@@ -70,8 +70,8 @@ final class ReplicaReconfiguration {
                 reach(replica, Progress.INPROG);
             } else if (group.self.since(replica.slaveofSentAt)
                     > group.self.millis(SentinelTimer.SLAVE_RECONF_TIMEOUT)) {
-                // Free the slot for the next replica. After the failover, this one is fixed like any misconfigured
-                // replica.
+                // Count the timed-out replica as done, to free its `parallel-syncs` slot. After the failover it
+                // receives SLAVEOF again, like any misconfigured replica.
                 progress.put(replica, Progress.DONE);
                 group.note("-slave-reconf-sent-timeout", replica.label());
             }

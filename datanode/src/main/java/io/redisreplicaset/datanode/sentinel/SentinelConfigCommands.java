@@ -110,7 +110,8 @@ final class SentinelConfigCommands {
         return self.saveAndConfirm();
     }
 
-    /// With `resolve-hostnames` off, the next startup would reject a config file that gives a master by hostname.
+    /// Rejects turning `resolve-hostnames` off while a master is known only by hostname, because the next startup
+    /// would reject the saved config file.
     private void requireIpAddress(MonitoredMaster group) {
         Address address = self.names.resolved(group.servingMaster().address);
         if (!address.isNumeric()) {
@@ -145,7 +146,7 @@ final class SentinelConfigCommands {
         return Fields.OK;
     }
 
-    /// Each request replaces the previous flags, so HELP alone clears all simulated failures.
+    /// Handles SENTINEL SIMULATE-FAILURE. Each request replaces the previous flags, so HELP alone clears them all.
     RespValue simulateFailure(List<String> words) {
         List<String> wanted = words.stream().map(Ascii::lowerCase).toList();
         if (!List.of(AFTER_ELECTION, AFTER_PROMOTION, "help").containsAll(wanted)) {

@@ -17,11 +17,13 @@ final class SentinelContext {
     /// A timestamp so old that every timeout has elapsed since.
     static final long NEVER = Long.MIN_VALUE / 2;
 
-    /// The highest accepted epoch. Incrementing by one never reaches it, and it leaves headroom against overflow.
+    /// The highest epoch accepted from a message or the config file. Real elections never get this far, and the
+    /// limit prevents overflow.
     static final long LAST_EPOCH = 1L << 62;
 
-    /// Up to this epoch, one message may advance the epoch by any amount, as in redis-sentinel, so that a mixed quorum
-    /// stays in agreement after a forged message. Half of the range remains.
+    /// Up to this value, a received epoch is adopted however far ahead it is. redis-sentinel does the same, so both
+    /// implementations still agree after a forged message. The upper half of the range stays available for
+    /// elections.
     private static final long MAX_JUMP_EPOCH = LAST_EPOCH / 2;
 
     /// The most that one message may advance the epoch beyond [#MAX_JUMP_EPOCH]. One forged message cannot exhaust the
@@ -38,7 +40,7 @@ final class SentinelContext {
     final Map<String, MonitoredMaster> groups = new LinkedHashMap<>();
     final Map<Long, Link> linksByConnection = new HashMap<>();
 
-    /// One connection to another Sentinel serves all masters that both watch.
+    /// The connections to other Sentinels, by address. One connection serves all masters that both Sentinels monitor.
     final Map<Address, PingMonitor> peerPingMonitors = new LinkedHashMap<>();
 
     /// Monitored masters whose state changed. They are processed without waiting for the next periodic pass.

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// which holds clients until its successor is known.
 public final class SentinelEmulation implements SentinelAnswers {
     private static final RespValue DISCOVERY_ONLY_ERROR = new RespValue.Failure(
-            "ERR This port only tells who is master: a set elects by its own protocol, and takes no part in Sentinel's");
+            "ERR This port supports only Sentinel discovery commands: the replica set elects " + "its master with its own protocol");
 
     /// @param name the master name that clients use
     /// @param portDistance the Sentinel port minus the data port; the same on all nodes of a replica set
@@ -54,8 +54,8 @@ public final class SentinelEmulation implements SentinelAnswers {
     private Optional<Member> master = Optional.empty();
     private Optional<Member> lastMaster = Optional.empty();
 
-    /// The node reported to clients as master: the current one, or the former one while its master port acts as a
-    /// proxy.
+    /// The node reported to clients as master. During a change of master this may be the former one, whose
+    /// `replicaset-master-port` forwards clients to its successor.
     private Optional<Member> named = Optional.empty();
 
     /// The port announced for the master minus its data port; the same on all nodes of a replica set.
@@ -112,8 +112,9 @@ public final class SentinelEmulation implements SentinelAnswers {
         return events;
     }
 
-    /// Falls back to the former master, so that a client that connects during a switchover does not fail for lack of a
-    /// master. A node that reports that it is no longer master serves none of its own data on its master port.
+    /// Returns the former master if it can forward clients to its successor, so that a client that connects during
+    /// a switchover still gets an address. This is safe: once demoted, a node serves none of its own data on
+    /// `replicaset-master-port`.
     private Optional<Member> formerMasterAsProxy() {
         return members.stream()
                 .filter(each -> lastMaster
@@ -124,8 +125,9 @@ public final class SentinelEmulation implements SentinelAnswers {
                 .findFirst();
     }
 
-    /// Requires heartbeats from a majority of voters, because this node and the master may be partitioned together. A
-    /// new replica that knows no voters relies on the master's heartbeats alone.
+    /// Whether this node would notice if `present` were replaced as master. That takes heartbeats from a majority
+    /// of the voting nodes, because this node and the master may be partitioned together. A new replica that knows
+    /// no voters relies on the master's heartbeats alone.
     private boolean wouldDetectSuccessor(Member present) {
         return voters.isEmpty() ? present.isReachable() : reachableVoters() >= majority();
     }
@@ -182,8 +184,9 @@ public final class SentinelEmulation implements SentinelAnswers {
         publishedHealth = health;
     }
 
-    /// Applies the operator's rule for the replicas' Service. Time that the master has been busy does not count as a
-    /// replica stall, since the master may be holding back writes that it has announced.
+    /// Whether a replica should receive reads: it is reachable, not in a long command and not stalled. The operator
+    /// uses the same rule for the replicas' Service. Time that the master spends in a long command does not count
+    /// as a replica stall, since the master may not have sent its latest writes yet.
     private boolean servesReads(Member member) {
         long excusedMillis = master.map(Member::busyMillis).orElse(0L);
         return member.isReachable()

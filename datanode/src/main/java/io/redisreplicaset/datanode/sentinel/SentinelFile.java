@@ -79,8 +79,8 @@ public final class SentinelFile {
         (isOfMaster ? self.group(words.getFirst()).options : self.options).set(option, value);
     }
 
-    /// Skips entries without an id or with port 0, which old Redis versions wrote. Hello messages rediscover those
-    /// peers.
+    /// Loads a `known-sentinel` line. Skips entries without an id or with port 0, which old Redis versions wrote;
+    /// hello messages rediscover those peers.
     private static void addPeer(SentinelContext self, List<String> words) {
         if (words.size() == 3 || exactly(4, words).get(2).equals("0")) {
             return;

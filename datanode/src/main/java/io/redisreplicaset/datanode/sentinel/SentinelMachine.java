@@ -75,7 +75,7 @@ public final class SentinelMachine implements SentinelAnswers {
         while (!self.scheduledGroups.isEmpty()) {
             MonitoredMaster group = self.scheduledGroups.iterator().next();
             self.scheduledGroups.remove(group);
-            // A late reply can schedule a master that has since been removed.
+            // Skip a master that is no longer monitored: a late reply can schedule it after SENTINEL REMOVE.
             if (group.equals(self.groups.get(group.name))) {
                 group.step();
             }

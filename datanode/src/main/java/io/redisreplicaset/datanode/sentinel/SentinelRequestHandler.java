@@ -62,7 +62,7 @@ final class SentinelRequestHandler {
         }
         return Failover.begin(group, true)
                 ? Fields.OK
-                : new RespValue.Failure("ERR No failover begins while the config file can't be saved");
+                : new RespValue.Failure("ERR Failover not started: the config file can't be saved. Check server logs.");
     }
 
     private RespValue infoCache(List<String> names) {
@@ -87,11 +87,12 @@ final class SentinelRequestHandler {
         Optional<MonitoredMaster> meant = Address.parse(words.get(0), words.get(1))
                 .flatMap(address -> self.groups.values().stream()
                         .filter(group -> group.master.isAt(address))
-                        // The request has no master name, so all names for one address share the latest vote.
+                        // Several master names may share this address, and the request does not say which it means. Use
+                        // the one with the latest vote.
                         .max(Comparator.comparingLong(group -> group.agreement.vote.epoch())));
         Vote vote = Vote.NONE;
-        // Ignore our own id: a Sentinel that inherited a peer's address queries itself, and has already counted its
-        // vote.
+        // Grant no vote to our own id. A Sentinel that has taken over a peer's address sends requests to itself, and
+        // would count its vote twice.
         if (meant.isPresent() && Hello.isId(words.get(3)) && !words.get(3).equals(self.id)) {
             meant.get().agreement.grant(new Vote(words.get(3), epoch));
             vote = meant.get().agreement.vote;

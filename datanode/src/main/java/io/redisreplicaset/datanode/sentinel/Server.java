@@ -79,7 +79,7 @@ final class Server extends Instance {
     @Override
     void probe() {
         super.probe();
-        // The subscription also receives this Sentinel's own hellos, so long silence means that it is broken.
+        // Reconnect a silent hello subscription. A working one receives at least this Sentinel's own hello messages.
         if (self.since(helloAt) > 3 * self.millis(SentinelTimer.PUBLISH_PERIOD)) {
             hellos.closeIfOld();
         }
@@ -167,8 +167,9 @@ final class Server extends Instance {
         }
     }
 
-    /// Whether this replica reports the master role and so has an unrelated offset. Excludes one promoted after the
-    /// master went silent: a leader did that and died before announcing it.
+    /// Whether this supposed replica reports `role:master`, so that its offset is not comparable with the other
+    /// replicas'. False if it was promoted after the master went silent: that is the work of a failover leader that
+    /// died before announcing it.
     boolean isStrayMaster() {
         return report.isMaster() && promotedAt < group.master.pingMonitor.aliveAt;
     }

@@ -11,7 +11,7 @@ final class AbortReport {
 
     /// Runs on the signal handler thread, so it works even if the main thread hangs.
     static void writeAndHalt(LogWriter log, ProcessExit exit) {
-        log.warning("The node has crashed by signal 6 (SIGABRT). Its threads were here:");
+        log.warning("The node has crashed by signal 6 (SIGABRT). Thread dump:");
         Thread.getAllStackTraces().forEach((thread, frames) -> {
             log.raw("thread " + thread.getName() + ", " + thread.getState());
             for (StackTraceElement frame : frames) {

@@ -28,7 +28,7 @@ final class AclStartupLoader {
         String file = core.settings().get(Directives.ACL_FILE);
         if (!file.isEmpty() && !lines.isEmpty()) {
             throw new ConfigException(lines.getFirst().redactedLocation()
-                    + ": users are either in aclfile or in the configuration, not both");
+                    + ": users can't be defined both in aclfile and in the config file. Remove one of " + "the two");
         }
         Set<String> seen = new HashSet<>();
         for (ConfigText.Line line : lines) {
@@ -70,14 +70,13 @@ final class AclStartupLoader {
             if (!user.rules().isOn()) {
                 core.log()
                         .notice("The user '" + RuleText.forDisplay(user.name())
-                                + "' is disabled (there is no 'on' among its rules). Make sure that this is meant");
+                                + "' is disabled (there is no 'on' among its rules). Make sure that this is intended");
             }
         }
         if (!core.settings().get(Directives.REQUIRE_PASS).isEmpty()
                 && users.defaultUser().rules().needsNoPassword()) {
             core.log()
-                    .warning("requirepass has no effect: the users that were configured let the user 'default' in"
-                            + " without a password");
+                    .warning("requirepass has no effect: the ACL rules let the user 'default' log in without a" + " password");
         }
     }
 }

@@ -83,9 +83,9 @@ final class Admin implements EventLoopTask {
         return Activity.of(core.busy(), view.delays().link(), core.clock().nanos());
     }
 
-    /// The liveness probe passes while a replica set member is in a long command. All members apply that command at
-    /// about the same time, so kubelets would restart them all. The operator restarts them instead, keeping a
-    /// majority of voters intact.
+    /// Answers the liveness probe. It passes while a replica set member is in a long command: all members apply
+    /// that command at about the same time, so kubelets would restart them all. The operator restarts them instead,
+    /// in a way that keeps the acknowledged writes on a majority.
     private AdminServer.ProbeResult live() {
         long busyMillis = activity().busyMillis();
         return hasPeers && busyMillis > 0
@@ -97,7 +97,7 @@ final class Admin implements EventLoopTask {
         long sinceMillis = (core.clock().nanos() - loop.lastIterationNanos()) / 1_000_000;
         return new AdminServer.ProbeResult(
                 sinceMillis < Math.max(STUCK_MILLIS, limits.busyMillis()),
-                "the loop turned " + sinceMillis + " ms ago");
+                "the event loop last ran " + sinceMillis + " ms ago");
     }
 
     private AdminServer.ProbeResult ready() {
@@ -206,14 +206,14 @@ final class Admin implements EventLoopTask {
         return switch (role) {
             case "master" ->
                 status.filter(present -> !present.writesOpen() && !present.paused() && !isReadOnlyMaster())
-                        .map(present -> "writes are closed: fewer than a majority of the set is heard")
+                        .map(present -> "writes are rejected: the master can't reach a majority of the replica set")
                         .orElse("");
             case "replica" -> replicaNotReadyReason();
-            default -> "the node is " + role + ": it waits for its coordinator";
+            default -> "the node is " + role + ": waiting for the coordinator to assign a role";
         };
     }
 
-    /// Whether this master serves reads but rejects writes because of an external replication source.
+    /// Whether this master rejects writes on purpose but serves reads, as during a migration from or to another server.
     private boolean isReadOnlyMaster() {
         return membership
                 .filter(present -> present.member().masterRoute() instanceof MasterRoute.Here)
@@ -239,6 +239,6 @@ final class Admin implements EventLoopTask {
         }
         return replication.isReplica()
                 ? "the link to the upstream is " + link.status()
-                : "a later epoch was promised: the node waits for its coordinator";
+                : "an election has started a later epoch: waiting for the coordinator to assign a role";
     }
 }

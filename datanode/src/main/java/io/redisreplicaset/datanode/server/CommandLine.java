@@ -51,19 +51,19 @@ record CommandLine(
                    rrs-node --port 7778 --replicaof 127.0.0.1 7777
 
             The directives are those of redis.conf; CONFIG GET * lists the ones that this server knows.
-            Members of a set, and their directives replicaset-*: docs/node-protocol.md.""";
+            For replica set members and the replicaset-* directives, see docs/node-protocol.md.""";
 
     private static final String SENTINEL_USAGE = """
             Usage: rrs-sentinel sentinel.conf [--directive value ...]
                    rrs-sentinel -v | --version
                    rrs-sentinel -h | --help
 
-            Watches masters, and promotes a replica when enough Sentinels agree that one is down.
+            Monitors masters and promotes a replica when enough Sentinels agree that one is down.
 
             The shortest sentinel.conf names a master, and how many Sentinels must agree:
                    sentinel monitor mymaster 127.0.0.1 6379 2
 
-            The Sentinel writes what it learns into that file, and must be allowed to replace it.
+            The Sentinel saves its state in that file, and must be allowed to replace it.
             It listens on port 26379, where SENTINEL HELP lists its commands.
             The directives are those of redis-sentinel 7.0: docs/sentinel.md.""";
 
@@ -104,7 +104,7 @@ record CommandLine(
             withoutData(builder);
         } else if (!lines.isEmpty()) {
             throw new ConfigException(
-                    lines.getFirst().redactedLocation() + ": this is for a Sentinel; start one with " + SENTINEL);
+                    lines.getFirst().redactedLocation() + ": this directive is valid only in Sentinel mode; start with " + SENTINEL);
         }
         return new CommandLine(
                 builder.settings(),
@@ -137,7 +137,7 @@ record CommandLine(
             boolean isMonitor = line.arguments().stream().limit(1).anyMatch("monitor"::equalsIgnoreCase);
             if (isMonitor && !line.source().equals(own.toString())) {
                 throw new ConfigException(
-                        line.location() + ": this line changes with each failover, and belongs into " + own);
+                        line.location() + ": this line is rewritten on each failover, so it must be in " + own);
             }
         }
     }

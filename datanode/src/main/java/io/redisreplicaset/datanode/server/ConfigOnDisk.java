@@ -74,7 +74,7 @@ record ConfigOnDisk(Path file, TimedFileTask disk) implements ConfigChanges.Conf
             DirectorySync.sync(file.toAbsolutePath().resolveSibling("."));
             return file;
         } catch (IOException refused) {
-            // On a full disk, a partial file would waste the remaining space.
+            // Delete the partly written temporary file, which would waste the remaining space of a full disk.
             Files.deleteIfExists(temporary);
             throw new IOException(file + ": " + DiskErrorText.of(refused), refused);
         }

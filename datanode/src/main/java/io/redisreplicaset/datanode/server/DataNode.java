@@ -229,10 +229,10 @@ final class DataNode {
             String from = each.getKey();
             String to = each.getValue();
             if (table.named(from) == null) {
-                throw new ConfigException("rename-command: there is no command '" + from + "'");
+                throw new ConfigException("rename-command: unknown command '" + from + "'");
             }
             if (table.named(to) != null) {
-                throw new ConfigException("rename-command: there is a command '" + to + "' already");
+                throw new ConfigException("rename-command: command '" + to + "' already exists");
             }
             table.rename(from, to);
         }
@@ -294,7 +294,7 @@ final class DataNode {
         listeners.flush();
         listeners.close();
         admin.close();
-        // A snapshot writer that is still running gets no time to delete its temporary file.
+        // Delete temporary RDB files here, because the process exits before a running snapshot thread could do so.
         disk.removeTemporaries();
         files.removePid();
         return exit.code();
@@ -337,7 +337,7 @@ final class DataNode {
 
     /// Logs a fatal internal error with its stack trace, and leaves the data on disk untouched.
     void logFatal(Throwable fault) {
-        log.warning("The node stops: " + fault.getMessage());
+        log.warning("Fatal error, exiting: " + fault.getMessage());
         StackTraceText.lines(fault).forEach(log::raw);
     }
 }

@@ -38,7 +38,7 @@ public final class DataNodeMain {
                     + ServerVersion.REDIS_COMPATIBLE + "), Java " + Runtime.version());
             return;
         }
-        // Otherwise Netty searches all jars for three logging libraries that are absent.
+        // Select JDK logging for Netty, which would otherwise search all jars for three absent logging libraries.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         // Halting is safe: the event loop, the log and the admin port need no cleanup beyond process exit.
         Thread mainThread = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "owner", STACK_BYTES);

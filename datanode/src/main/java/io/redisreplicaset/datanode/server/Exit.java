@@ -31,7 +31,8 @@ final class Exit implements ProcessExit {
     @Override
     public void halt(int wanted) {
         if (loop.eventLoop().inEventLoop()) {
-            // The kernel would close the listeners last, which would let a just-disconnected client reconnect.
+            // Close the listening sockets first. On exit the kernel closes them last, which would let a
+            // just-disconnected client reconnect.
             stopListening.run();
         }
         Runtime.getRuntime().halt(wanted);

@@ -16,8 +16,8 @@ final class GcTrigger implements EventLoopTask {
     /// Garbage above this size is collected immediately, provided it also exceeds the live data.
     private static final long MAX_GARBAGE_BYTES = 256L << 20;
 
-    /// Heap usage counts as stable within this range. It exceeds the young generation, so small requests stay inside
-    /// it.
+    /// Heap usage counts as stable while it varies by no more than this. The value exceeds the young generation's
+    /// size, so garbage from small requests does not count as a change.
     private static final long GROWTH_BYTES = 16L << 20;
 
     private static final long STABLE_NANOS = 10_000_000_000L;
@@ -72,8 +72,8 @@ final class GcTrigger implements EventLoopTask {
         }
     }
 
-    /// Whether a GC might shrink the heap. The first attempt is needed to learn whether earlier survivors have died.
-    /// Repeating it is useless if much data stays live, as with many clients.
+    /// Whether a GC might shrink the heap. The first one is always tried, to measure the live data. Further ones
+    /// are skipped if much of the heap is live, as with many clients.
     private boolean mayShrink() {
         return committed.getAsLong() > Math.max(smallBytes, shrinkCollections == 0 ? 0 : liveBytes * FREE_FACTOR);
     }

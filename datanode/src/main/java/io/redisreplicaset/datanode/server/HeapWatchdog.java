@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Its thread runs only while the heap could outgrow its allowance.
 final class HeapWatchdog {
-    /// The heap can fault in about 10 MiB within this time.
+    /// The interval between heap size checks. The heap's resident memory can grow by about 10 MiB in this time.
     private static final long CHECK_NANOS = 10_000_000;
 
     private final Runtime runtime;
@@ -23,7 +23,7 @@ final class HeapWatchdog {
         this.allowedBytes = maxHeapBytes;
     }
 
-    /// Called by the main thread.
+    /// Lets the heap grow by `bytes` from its current size before the watchdog forces a GC. Main thread only.
     void allowGrowth(long bytes) {
         boolean wasIdle = allowedBytes >= maxHeapBytes;
         allowedBytes = runtime.totalMemory() + bytes;

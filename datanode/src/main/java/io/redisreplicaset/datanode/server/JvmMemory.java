@@ -15,14 +15,16 @@ final class JvmMemory implements ProcessMemory, EventLoopTask {
     /// metadata.
     private static final long EXPECTED_NATIVE_BYTES = 56L << 20;
 
-    /// The kernel's figures are read at every tick if the heap may grow by less than this, else at every tenth.
+    /// With less headroom for the heap than this, the kernel's memory statistics are read on every tick instead of
+    /// every tenth.
     private static final long TIGHT_BYTES = 48L << 20;
 
     private static final int RELAXED_TICKS = 10;
     private static final long MIN_GROWTH_BYTES = 4L << 20;
     private static final long SHRINK_PAUSE_NANOS = 1_000_000_000;
 
-    /// Longer than `TrimNativeHeapInterval`, after which the JVM has returned freed buffers by itself.
+    /// How long freed network buffers still count as used memory. It exceeds `-XX:TrimNativeHeapInterval`, after
+    /// which the JVM has returned them to the OS.
     private static final long TRIMMED_NANOS = 6_000_000_000L;
 
     private final Runtime runtime = Runtime.getRuntime();
@@ -31,7 +33,8 @@ final class JvmMemory implements ProcessMemory, EventLoopTask {
     private final Memory store;
     private final Clock clock;
 
-    /// The pool's recent peak: the C library keeps freed memory until it is trimmed.
+    /// The recent peak size of Netty's buffer pool. The peak counts, because malloc keeps freed memory until it is
+    /// trimmed.
     private long bufferBytes;
 
     private long bufferPeakNanos;
@@ -77,7 +80,7 @@ final class JvmMemory implements ProcessMemory, EventLoopTask {
         if (runtime.totalMemory() > initialHeapBytes) {
             runtime.gc();
         }
-        // A single cached buffer would keep its whole Netty chunk allocated.
+        // Trim Netty's per-thread buffer cache: a single cached buffer keeps its whole pool chunk allocated.
         PooledByteBufAllocator.DEFAULT.trimCurrentThreadCache();
         CFunction.find("malloc_trim").ifPresent(CFunction::call);
         bufferBytes = pooledBytes();

@@ -54,7 +54,7 @@ record Membership(
         }
         if (!settings.get(Directives.REPLICA_OF).isNone()) {
             throw new ConfigException(
-                    "replicaof: a member of a set (replicaset-id) is told by its coordinator whom to follow");
+                    "replicaof: not allowed with replicaset-id, because the coordinator assigns each " + "member's upstream");
         }
         requireOwnSentinelPort(settings);
         MembershipConfig config;
@@ -66,7 +66,7 @@ record Membership(
         applyDurability(settings);
         InternalPassword password = PasswordFile.internalPassword(settings);
         MetaFile disk = MetaFile.lock(directory);
-        disk.damage().ifPresent(what -> core.log().warning("One of two copies is used: " + what));
+        disk.damage().ifPresent(what -> core.log().warning("One of the two copies in node.meta is corrupt; using the other: " + what));
         ReplicaSetMember member = new ReplicaSetMember(core, config, password);
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config);
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);
@@ -88,7 +88,7 @@ record Membership(
         if (port != 0
                 && (port == settings.whole(Directives.PORT)
                         || port == settings.whole(Directives.REPLICASET_MASTER_PORT))) {
-            throw new ConfigException("replicaset-sentinel-port: wanted a port of its own, got " + port);
+            throw new ConfigException("replicaset-sentinel-port: must differ from port and replicaset-master-port, got " + port);
         }
     }
 
@@ -127,8 +127,8 @@ record Membership(
     /// @param everyAckWasOnDisk whether the AOF records that every acknowledged write was on disk
     /// @throws IllegalArgumentException the directory belongs to another replica set
     void boot(RdbMetadata facts, boolean everyAckWasOnDisk) {
-        // A backup carries the epoch marker of its original replica set. Ignore it: the restored data starts a new
-        // lineage.
+        // Ignore the epoch and voter list in a backup that another replica set made: the restored data starts a new
+        // replication history.
         Optional<HistoryMarker> marker = facts.marker()
                 .map(HistoryMarker::parse)
                 .filter(found -> restoredFor.map(found.setId()::equals).orElse(true));

@@ -47,7 +47,7 @@ final class MetaFile implements MetaStore {
         FileLock lock = lockFile.tryLock();
         if (lock == null) {
             lockFile.close();
-            throw new IOException("folder " + directory + " is in use by another node");
+            throw new IOException("directory " + directory + " is in use by another node");
         }
         return read(new SystemVolume(Runnable::run), directory, lockFile);
     }
@@ -58,7 +58,7 @@ final class MetaFile implements MetaStore {
         Path path = directory.resolve(NAME);
         try {
             if (!Files.exists(path)) {
-                install(volume, directory, new byte[NodeMetaSlots.FILE_BYTES], "can't make " + path);
+                install(volume, directory, new byte[NodeMetaSlots.FILE_BYTES], "can't create " + path);
             }
             Optional<byte[]> migrated = NodeMetaSlots.migrateFormat1(contents(path));
             if (migrated.isPresent()) {
@@ -121,7 +121,8 @@ final class MetaFile implements MetaStore {
             }
             volume.rename(temporary, directory.resolve(NAME));
         } catch (IOException refused) {
-            // A failure to delete must not hide the cause. The next attempt truncates a leftover.
+            // Delete the temporary file, ignoring failure so that the original error is reported. The next attempt
+            // truncates a leftover file.
             boolean _ = temporary.toFile().delete();
             throw new IOException(
                     failure + ", which needs " + contents.length + " bytes: " + DiskErrorText.of(refused), refused);
@@ -133,7 +134,8 @@ final class MetaFile implements MetaStore {
         return slots.newest();
     }
 
-    /// Describes corruption in the unused one of the file's two copies; empty if there is none.
+    /// `node.meta` holds two copies of the metadata. Describes the corruption if one had to be ignored; otherwise
+    /// empty.
     Optional<String> damage() {
         return slots.damage();
     }
@@ -141,7 +143,7 @@ final class MetaFile implements MetaStore {
     @Override
     public void write(NodeMeta meta) throws IOException {
         if (!lockFile.isOpen()) {
-            throw new IOException("folder " + directory + " was let go");
+            throw new IOException("the lock on directory " + directory + " was released");
         }
         try {
             file.write(ByteBuffer.wrap(slots.nextSlot(meta)), slots.nextPosition());

@@ -34,7 +34,7 @@ final class NodeMetrics {
         new Group<>(NodeView::certificates)
                 .gauge(
                         "rrs.node.tls.certificate.expiry.timestamp.seconds",
-                        "When the certificate in force ends, in Unix time; 0 without TLS.",
+                        "Expiry of the active TLS certificate, in Unix time; 0 without TLS.",
                         Certificates::expiryUnixSeconds);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmGcMetrics().bindTo(registry);
@@ -67,20 +67,20 @@ final class NodeMetrics {
     }
 
     private static void describeService(Group<NodeView.Service> service) {
-        service.gauge("rrs.node.ready", "1 where the node may be sent clients.", now -> truth(now.isReady()));
+        service.gauge("rrs.node.ready", "1 if the data node is ready for clients.", now -> truth(now.isReady()));
         service.gauge("rrs.node.master", "1 on a master.", now -> truth(now.isMaster()));
         service.gauge(
-                "rrs.node.writes.open", "1 where a client's write would be taken.", now -> truth(now.writesAreOpen()));
-        service.gauge("rrs.node.loading", "1 while a snapshot is being read.", now -> truth(now.isLoading()));
+                "rrs.node.writes.open", "1 if the data node accepts writes from clients.", now -> truth(now.writesAreOpen()));
+        service.gauge("rrs.node.loading", "1 while the data set is loading.", now -> truth(now.isLoading()));
     }
 
     private static void describeMember(Group<NodeView.Member> member) {
-        member.gauge("rrs.node.epoch", "Epoch of the mastership that the node serves in.", NodeView.Member::epoch);
+        member.gauge("rrs.node.epoch", "Election epoch in which the data node is master or replica.", NodeView.Member::epoch);
         member.gauge(
                 "rrs.node.promised.epoch", "Highest epoch that the node has promised.", NodeView.Member::promisedEpoch);
         member.gauge(
                 "rrs.node.intact",
-                "1 where the node provably holds all that it ever acked.",
+                "1 if the data node provably holds every write that it has acknowledged.",
                 now -> truth(now.isIntact()));
     }
 
@@ -88,15 +88,15 @@ final class NodeMetrics {
         keys.gauge("rrs.node.keys", "Keys in all databases.", NodeView.Keys::present);
         keys.counter("rrs.node.expired.keys", "Keys expired.", NodeView.Keys::expired);
         keys.counter("rrs.node.keyspace.hits", "Lookups that found a key.", NodeView.Keys::hits);
-        keys.counter("rrs.node.keyspace.misses", "Lookups that found none.", NodeView.Keys::misses);
+        keys.counter("rrs.node.keyspace.misses", "Lookups that found no key.", NodeView.Keys::misses);
     }
 
     private static void describeMemory(Group<NodeView.Memory> memory) {
-        memory.gauge("rrs.node.memory.used.bytes", "What counts towards maxmemory.", NodeView.Memory::usedBytes);
-        memory.gauge("rrs.node.memory.max.bytes", "The maxmemory in force.", NodeView.Memory::maxBytes);
+        memory.gauge("rrs.node.memory.used.bytes", "Memory usage that counts towards maxmemory.", NodeView.Memory::usedBytes);
+        memory.gauge("rrs.node.memory.max.bytes", "The effective maxmemory.", NodeView.Memory::maxBytes);
         memory.gauge(
-                "rrs.node.memory.evicts", "1 where any key may be evicted to make room.", now -> truth(now.evicts()));
-        memory.counter("rrs.node.evicted.keys", "Keys evicted to make room.", NodeView.Memory::evictedKeys);
+                "rrs.node.memory.evicts", "1 if maxmemory-policy allows evicting any key.", now -> truth(now.evicts()));
+        memory.counter("rrs.node.evicted.keys", "Keys evicted to free memory.", NodeView.Memory::evictedKeys);
         memory.counter("rrs.node.memory.refusals", "Requests answered with -OOM.", NodeView.Memory::refusals);
     }
 
@@ -113,11 +113,11 @@ final class NodeMetrics {
         replication.gauge("rrs.node.replicas", "Attached replicas.", NodeView.Replication::replicas);
         replication.gauge(
                 "rrs.node.replication.offset.bytes",
-                "Bytes of history that the node holds.",
+                "Replication offset of the data node.",
                 NodeView.Replication::offset);
         replication.gauge(
                 "rrs.node.replication.link.down.seconds",
-                "Seconds since the link to the upstream was up; 0 where it is up or there is none.",
+                "Seconds since the link to the upstream was up; 0 if it is up or there is none.",
                 now -> Math.max(0, now.linkDownMillis()) / 1000.0);
         replication.gauge(
                 "rrs.node.replication.backlog.bytes",
@@ -138,11 +138,11 @@ final class NodeMetrics {
                 now -> truth(now.hasYielded()));
         source.gauge(
                 "rrs.node.source.failing",
-                "1 on a master that is to follow a source, and does not.",
+                "1 on a master whose replication from an external source is failing.",
                 now -> truth(now.isFailing()));
         source.gauge(
                 "rrs.node.source.lag.bytes",
-                "Bytes that the source had and the master lacks.",
+                "Replication lag of the master behind the external source, in bytes.",
                 NodeView.Source::lagBytes);
         source.gauge(
                 "rrs.node.source.lag.seconds",

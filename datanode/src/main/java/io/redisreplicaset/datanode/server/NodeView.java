@@ -31,7 +31,8 @@ record NodeView(
         }
     }
 
-    /// The node's election state in its replica set. A standalone node reports epoch 0 and intact.
+    /// The node's election state: its current epoch, the lowest epoch that it has promised to accept, and whether
+    /// it provably holds all writes that it acknowledged. A standalone node reports 0, 0 and true.
     record Member(long epoch, long promisedEpoch, boolean isIntact) {}
 
     /// The key count of all databases, and the expirations, hits and misses since startup.

@@ -43,8 +43,7 @@ final class PasswordFile {
         String directive = Directives.REPLICASET_PASSWORD_FILE.name();
         String path = settings.get(Directives.REPLICASET_PASSWORD_FILE);
         if (path.isEmpty()) {
-            throw new ConfigException(directive + ": a member of a set (replicaset-id) needs a file with the password"
-                    + " that its coordinator and its peers log in with, got none");
+            throw new ConfigException(directive + ": required with replicaset-id. Set it to a file with the password that the " + "coordinator and peers log in with");
         }
         return new InternalPassword(read(directive, path), new SecureRandom());
     }

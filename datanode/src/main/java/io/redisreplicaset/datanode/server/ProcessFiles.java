@@ -16,10 +16,10 @@ record ProcessFiles(Path directory, Path pidFile) {
     static ProcessFiles prepare(Settings settings) throws IOException {
         Path directory = Path.of(settings.get(Directives.DIR)).toAbsolutePath().normalize();
         if (!Files.isDirectory(directory)) {
-            throw new IOException("Can't use dir '" + directory + "': no such folder");
+            throw new IOException("Can't use dir '" + directory + "': no such directory");
         }
         if (!Files.isWritable(directory)) {
-            throw new IOException("Can't use dir '" + directory + "': it can't be written");
+            throw new IOException("Can't use dir '" + directory + "': not writable");
         }
         // Store the absolute path, so that the data's location no longer depends on the working directory.
         settings.set(Directives.DIR, directory.toString());

@@ -27,10 +27,10 @@ final class ProfileCommand implements MembershipControl {
     private final ProfileFiles files;
     private Profile active;
 
-    /// The persisted profile, which a restart would load.
+    /// The settings, users and passwords last saved to disk, which a restart would load.
     private Profile persisted;
 
-    /// Applies the users and passwords of the startup profile before any client can connect.
+    /// Applies the operator-provided users and passwords that were read at startup, before any client can connect.
     ProfileCommand(MembershipControl member, EngineCore core, ProfileFiles files) throws ConfigException {
         this.member = member;
         this.core = core;
@@ -71,7 +71,8 @@ final class ProfileCommand implements MembershipControl {
             throw in.node().scripts().busy();
         }
         InternalPassword password = password().orElseThrow();
-        // A profile holds all users and settings, so the bound on one text argument is too small for it.
+        // Read the argument as bytes: it holds all users and settings, and may exceed the size limit for text
+        // arguments.
         String text = password.unseal(new String(in.bytes(3), StandardCharsets.US_ASCII))
                 .orElseThrow(() -> new ErrorReply("ERR the profile is not sealed with the password of this node"));
         try {
@@ -88,17 +89,17 @@ final class ProfileCommand implements MembershipControl {
             if (in.is(2, "keep")) {
                 files.persist(text);
                 persisted = next;
-                core.log().notice("Profile " + next.serial() + " of the set is in force");
+                core.log().notice("Applied profile " + next.serial() + " (settings, users and passwords)");
             }
         } catch (ConfigException refused) {
             throw new ErrorReply("BADPROFILE " + refused.getMessage());
         } catch (IOException failed) {
             throw new ErrorReply(
-                    "ERR the profile is in force, but its copy can't be written: " + PlainReason.of(failed));
+                    "ERR the profile was applied, but can't be saved to disk: " + PlainReason.of(failed));
         }
     }
 
-    /// Applies the profile's settings as one CONFIG SET, giving the same values as a restart with that profile.
+    /// Applies the settings that the operator sent as one CONFIG SET, giving the same values as a restart with them.
     private void configure(Invocation in, Profile next) throws ConfigException {
         if (next.config().equals(active.config())) {
             return;
@@ -106,7 +107,8 @@ final class ProfileCommand implements MembershipControl {
         Settings wanted = next.over(files.base());
         SystemMemory.fit(wanted, core.log());
         Membership.applyDurability(wanted);
-        // notify-keyspace-events keeps a value from CONFIG SET unless this profile changes it.
+        // Leave out `notify-keyspace-events`: a value that a client set with CONFIG SET stays until the operator
+        // changes that setting.
         List<Directive<?>> directives = Stream.concat(
                         active.config().keySet().stream(), next.config().keySet().stream())
                 .distinct()

@@ -18,7 +18,7 @@ final class ProfileFiles {
     private final Profile first;
     private final TimedFileTask disk = new TimedFileTask();
 
-    /// Reads the profile, and puts its directives into the settings.
+    /// Reads the profile (the operator's settings, users and passwords) and applies its directives to `settings`.
     ProfileFiles(Settings settings) throws ConfigException {
         base = settings.copy();
         Profile given = read(settings.get(Directives.REPLICASET_PROFILE_FILE));
@@ -39,23 +39,25 @@ final class ProfileFiles {
         try {
             return read(path);
         } catch (ConfigException absentOrCutOff) {
-            // The copy is not fsynced and may be lost. That is safe: after a power loss, the mounted file is recreated
-            // with the latest profile.
+            // Ignore a missing or truncated local copy, which is never fsynced. That is safe: after a power loss, the
+            // kubelet recreates the mounted file with the latest contents.
             return Profile.NONE;
         }
     }
 
-    /// The settings without any profile. A directive that is removed from the profile reverts to its value here.
+    /// The settings before the operator's overrides. A directive that the operator no longer sets reverts to its
+    /// value here.
     Settings base() {
         return base;
     }
 
-    /// The profile that the node started with.
+    /// The operator-provided settings, users and passwords that the node started with.
     Profile first() {
         return first;
     }
 
-    /// Replaces the local copy of the profile, readable only by this OS user.
+    /// Saves the operator's settings, users and passwords for the next startup, in a file readable only by this OS
+    /// user.
     void persist(String text) throws IOException {
         String path = base.get(Directives.REPLICASET_PROFILE_COPY);
         if (path.isEmpty()) {

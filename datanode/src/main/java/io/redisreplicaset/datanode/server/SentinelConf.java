@@ -37,13 +37,13 @@ final class SentinelConf implements SentinelDisk {
             file.write(text);
             lastWritten = text;
             if (isFailing) {
-                core.log().warning("The config file is saved again");
+                core.log().warning("Saving the config file works again");
             }
             isFailing = false;
         } catch (IOException failed) {
             if (!isFailing) {
                 core.log()
-                        .warning("Can't save the config file, and gives no vote until it can: "
+                        .warning("Can't save the config file; this Sentinel will not vote until it can: "
                                 + PlainReason.of(failed));
             }
             isFailing = true;

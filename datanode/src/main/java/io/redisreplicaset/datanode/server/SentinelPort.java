@@ -34,7 +34,8 @@ final class SentinelPort implements EventLoopTask {
     /// How reliably a connection's local address identifies this node's own address, from least to most reliable.
     private enum AddressEvidence {
         NONE,
-        /// Unreliable: it may be an administrator who uses the internal login through a tunnel.
+        /// A loopback connection. Its address is unreliable: it may come from an administrator's port-forward,
+        /// not from a peer.
         OVER_LOOPBACK,
         FROM_AFAR
     }
@@ -71,7 +72,8 @@ final class SentinelPort implements EventLoopTask {
     public void onClientConnected(Client client) {
         if (client.connection().localAddress().endsWith(portSuffix)) {
             if (ownHostEvidence == AddressEvidence.OVER_LOOPBACK) {
-                // A peer may have connected since, revealing a better address than loopback.
+                // This node knows only a loopback address for itself. A peer that has connected since may reveal a
+                // better one.
                 learnOwnHost();
             }
             // Refresh first, so that this client receives no events from before it connected.
@@ -84,14 +86,15 @@ final class SentinelPort implements EventLoopTask {
     @Override
     public void onClientDisconnected(Client client) {
         clients.remove(client);
-        // Learn the own address before the connection is gone. A single-node replica set has no peers, and its
-        // coordinator may be disconnected when the first client asks.
+        // Take this node's own IP address from the closing connection, which may be the only source: a single-node
+        // replica set has no peers, and the operator may be disconnected when the first client asks.
         if (addressEvidence(client).compareTo(ownHostEvidence) > 0) {
             takeOwnHost(client);
         }
     }
 
-    /// Refreshes even without clients: a peer that reported a later epoch may restart and stop reporting it.
+    /// Refreshes the emulated Sentinel state even without clients, so that no higher epoch is missed: the peer that
+    /// reports it may restart and stop doing so.
     @Override
     public void tick(long nowNanos) {
         if (clients.isEmpty()) {

@@ -68,12 +68,12 @@ final class SentinelService implements EventLoopTask {
     void begin() throws IOException {
         if (!machine.save()) {
             throw new IOException(
-                    "a Sentinel keeps its state in its config file, and can't replace this one: see the log");
+                    "can't rewrite the config file, in which a Sentinel saves its state. See the log " + "for the cause");
         }
         try {
             file.removeTempFiles();
         } catch (IOException refused) {
-            core.log().warning("Can't remove unfinished copies of the config file: " + PlainReason.of(refused));
+            core.log().warning("Can't remove temporary config files: " + PlainReason.of(refused));
         }
         core.log().warning("Sentinel ID is " + machine.id());
         core.log().notice("Ready to accept connections");
@@ -103,7 +103,7 @@ final class SentinelService implements EventLoopTask {
             case SentinelEffect.RunScript(long job, List<String> command) -> scripts.start(job, command);
             case SentinelEffect.KillScript(long job) -> scripts.kill(job);
             case SentinelEffect.Crash _ -> {
-                core.log().warning("The Sentinel ends here, as SENTINEL SIMULATE-FAILURE has asked");
+                core.log().warning("Exiting to simulate a crash, as requested by SENTINEL SIMULATE-FAILURE");
                 exit.halt(SIMULATED_CRASH);
             }
         }

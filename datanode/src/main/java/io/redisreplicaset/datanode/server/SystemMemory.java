@@ -21,11 +21,11 @@ final class SystemMemory implements EventLoopTask {
     /// The memory reserved for data without a `maxmemory` on non-Linux systems, where all reserved memory is resident.
     private static final long DEFAULT_ARENA_BYTES = 256L << 20;
 
-    /// The fixed overhead of a non-Linux reservation: one span per size class, tolerated fragmentation, and the free
-    /// memory that a command needs before it runs.
+    /// The memory added to the data reservation outside Linux. It covers one allocator block per size class,
+    /// tolerated fragmentation, and the free memory that a command needs before it runs.
     private static final long ARENA_SPARE_BYTES = 32L << 20;
 
-    /// The heap that an idle connection takes, with short names.
+    /// The heap bytes used by an idle plaintext connection with a short client name.
     private static final long PLAIN_CLIENT_BYTES = 2560;
 
     private static final long TLS_CLIENT_BYTES = 10 * 1024;
@@ -69,7 +69,8 @@ final class SystemMemory implements EventLoopTask {
             log.warning("maxmemory " + configured + " does not fit, and is capped at " + maxBytes + ". Raise "
                     + MemoryBudget.LIMIT_NAME + " to " + MemoryBudget.limitMibFor(configured) + "Mi");
         }
-        // A replica set member always keeps a backlog. Once full, one of this size would leave no memory for keys.
+        // Reject a replication backlog as large as `maxmemory`. A replica set member always keeps a backlog, which
+        // would leave no memory for keys once full.
         if (backlog >= maxBytes && !settings.get(Directives.REPLICASET_ID).isEmpty()) {
             throw new ConfigException("repl-backlog-size: wanted less than maxmemory, towards which it counts ("
                     + maxBytes + " bytes), got " + backlog);

@@ -27,7 +27,7 @@ record Systemd(String socket) {
     /// Notifies systemd that the data is loaded and the node is ready.
     void ready(Settings settings, NodeLog log) {
         if (!supervises() && settings.get(Directives.SUPERVISED).equals("systemd")) {
-            log.warning("supervised systemd: wanted " + VARIABLE + " in the environment, got none. Nobody is told");
+            log.warning("supervised systemd: wanted " + VARIABLE + " in the environment, got none. Readiness will not be reported to systemd");
         }
         sendState("READY=1\n", log);
     }
@@ -41,7 +41,7 @@ record Systemd(String socket) {
             try {
                 UnixDatagram.send(socket, state);
             } catch (IOException refused) {
-                log.warning("Can't tell systemd " + state.strip() + " at " + socket + ": " + refused.getMessage());
+                log.warning("Can't send " + state.strip() + " to systemd at " + socket + ": " + refused.getMessage());
             }
         }
     }

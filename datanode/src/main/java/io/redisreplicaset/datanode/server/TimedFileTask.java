@@ -21,7 +21,7 @@ final class TimedFileTask {
     /// @throws IOException if the task fails or times out, or the previous task is still running
     <T> T run(Callable<T> work) throws IOException {
         if (last != null && !last.isDone()) {
-            throw new IOException("the disk has still not answered the request before this one");
+            throw new IOException("the previous disk operation timed out and is still running");
         }
         FutureTask<T> task = new FutureTask<>(work);
         last = task;
@@ -29,7 +29,7 @@ final class TimedFileTask {
         try {
             return task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException _) {
-            throw new IOException("the disk has not answered for " + TIMEOUT_SECONDS + " seconds");
+            throw new IOException("disk I/O timed out after " + TIMEOUT_SECONDS + " seconds");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the wait for the disk was interrupted");
@@ -37,7 +37,7 @@ final class TimedFileTask {
             if (failed.getCause() instanceof IOException refused) {
                 throw refused;
             }
-            throw new IllegalStateException("the work on a file met a fault of its own", failed);
+            throw new IllegalStateException("unexpected error in a file operation", failed);
         }
     }
 }

@@ -131,7 +131,7 @@ final class TlsService implements InfoSource {
             case TlsReloader.PollResult.Nothing _ -> {}
             case TlsReloader.PollResult.Renewed _ -> loop.tasks().execute(this::publish);
             case TlsReloader.PollResult.Unusable(String why) ->
-                core.log().warning("The changed TLS files can't be used, and the old ones stay in force: " + why);
+                core.log().warning("The changed TLS files can't be used, so the previous ones stay active: " + why);
         }
     }
 
@@ -148,7 +148,7 @@ final class TlsService implements InfoSource {
         if (!now.equals(core.certificates())) {
             core.certificates(now);
             core.log()
-                    .notice("TLS certificate " + now.own() + " is in force, valid until " + context.expiry()
+                    .notice("TLS certificate " + now.own() + " is active, valid until " + context.expiry()
                             + "; trusted authorities: " + now.authorities().size());
         }
     }

@@ -52,7 +52,7 @@ final class Watchdog {
 
     private void report() {
         StackTraceElement[] frames = mainThread.getStackTrace();
-        log.warning("--- WATCHDOG TIMER EXPIRED --- All clients wait for the owner, which is here:");
+        log.warning("--- WATCHDOG TIMER EXPIRED --- The main thread is blocking all clients. Stack trace:");
         for (StackTraceElement frame : frames) {
             log.warning("\tat " + frame);
         }

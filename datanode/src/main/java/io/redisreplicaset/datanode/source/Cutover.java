@@ -30,7 +30,8 @@ public final class Cutover {
     static final long HOLD_NANOS = 1_000_000_000;
     static final long RETRY_NANOS = 250_000_000;
 
-    /// The interval for polling whether a source that is itself a replica set has committed its fence.
+    /// The interval for polling a source that is itself a replica set, until a quorum of its nodes has recorded
+    /// that writes are blocked.
     private static final long POLL_NANOS = 1_000_000;
 
     /// Pauses the source's writes. The pause expires by itself in case this node dies.
@@ -38,7 +39,7 @@ public final class Cutover {
 
     static final List<String> UNPAUSE = List.of("CLIENT", "UNPAUSE");
 
-    /// Persists the fence across a restart of the source, if the source has a writable config file.
+    /// Keeps the source's writes blocked across a restart, if the source has a writable config file.
     static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
 
     /// Makes the source reject writes. `min-replicas-max-lag` is set too, because 0 would disable
@@ -47,11 +48,11 @@ public final class Cutover {
             List.of("CONFIG", "SET", "min-replicas-max-lag", "10"),
             List.of("CONFIG", "SET", SourceInfo.FENCE_SETTING, SourceInfo.FENCE_VALUE));
 
-    /// Fences a source that is itself a replica set. A CONFIG SET on its master would not survive a failover.
+    /// Blocks writes on a source that is itself a replica set. A CONFIG SET on its master would not survive a failover.
     static final List<List<String>> FENCE_OF_A_SET = List.of(List.of("REPLICASET", "YIELD"));
 
-    /// Progress of the CONFIG REWRITE that persists the fence on the source. It runs before the replica set accepts
-    /// writes, because after that no successor would retry it if this master failed.
+    /// Progress of the CONFIG REWRITE that keeps the source's writes blocked across a restart. It runs before the
+    /// replica set accepts writes, because after that point a new master would not retry it if this one failed.
     private enum Rewrite {
         NOT_YET,
         DUE,
@@ -123,14 +124,14 @@ public final class Cutover {
     /// Summarizes the cut-over for the user. Called when the replica set starts accepting writes.
     public String outcome(long nowNanos) {
         if (!fences) {
-            return "all that the source held is here, and it was not closed for writes";
+            return "all of the source's data was replicated, and its writes were not blocked";
         }
         String wait = wasFoundClosed
-                ? "writes were closed before this attempt"
+                ? "writes were already blocked before this attempt"
                 : "writes were held for " + Math.ceilDiv(nowNanos - heldSinceNanos, 1_000_000) + " ms";
         return "no write was lost, " + wait + ", and the source refuses them"
                 + rewriteRefusal
-                        .map(why -> ". It takes writes again if it restarts, since it could not rewrite its file ("
+                        .map(why -> ". It will accept writes again if it restarts, because CONFIG REWRITE failed ("
                                 + why + ")")
                         .orElse(" from now on")
                 + (scripts == SourceInfo.Scripts.OBEY_FENCE ? "" : ". A script could still write there");
@@ -142,7 +143,7 @@ public final class Cutover {
             lastHeld = held.position();
         }
         if (stage == Stage.HOLDING && nowNanos - heldSinceNanos > HOLD_NANOS) {
-            fail("the set did not catch up within a second of holding the source's writes");
+            fail("the set did not catch up within a second of pausing the source's writes");
         }
         SourcePosition wanted = target;
         if (wanted != null && isReached(wanted, held)) {
@@ -177,18 +178,18 @@ public final class Cutover {
             beginFencing();
         } else if (nowNanos - targetSinceNanos <= REHEARSAL_NANOS) {
             stage = Stage.HOLDING;
-            note = "the last writes are on their way";
+            note = "replicating the source's last writes";
             heldSinceNanos = nowNanos;
         }
     }
 
     private void beginFencing() {
         stage = Stage.FENCING;
-        note = "the source has not confirmed that it is closed";
+        note = "the source has not confirmed that it rejects writes";
     }
 
-    /// Whether the source's replication history has diverged, so that catching up is impossible. Fencing it would leave
-    /// neither side writable.
+    /// Whether the source's replication stream has diverged from ours, so that catching up is impossible. Blocking
+    /// the source's writes would then leave neither side writable.
     private boolean hasDiverged() {
         return lastHeld.flatMap(position -> lastInfo.filter(info -> !info.continues(position)))
                 .isPresent();
@@ -196,8 +197,7 @@ public final class Cutover {
 
     private Step ask(Progress held) {
         if (stage == Stage.FENCING && hasDiverged()) {
-            note = "the source has come back with another history, which the set can't catch up with, and is not closed"
-                    + " again. Take the annotation away, and see whether the source takes writes";
+            note = "the source's replication stream has diverged, so the set can't catch up and will" + " not block its writes again. Remove the cut-over annotation and check whether " + "the source accepts writes";
             return new Step.Wait();
         }
         Step step = switch (stage) {
@@ -232,25 +232,24 @@ public final class Cutover {
             rewrite = Rewrite.ANSWERED;
             rewriteRefusal = refusal;
         } else if (isFencing && refusal.isPresent()) {
-            retryOrFail("the source can't be closed for writes: " + refusal.get(), nowNanos);
+            retryOrFail("can't block writes on the source: " + refusal.get(), nowNanos);
             return;
         }
         boolean isSurvey = fences && stage == Stage.WAITING;
         mayBeFenced |= isFencing || (isSurvey && info.isClosed());
         scripts = isSurvey ? info.scripts() : scripts;
         if (!info.isMaster()) {
-            retryOrFail("the source is a replica, and writes would go on at its master", nowNanos);
+            retryOrFail("the source is a replica, and writes would continue on its master", nowNanos);
         } else if (scripts == SourceInfo.Scripts.PASS_FENCE) {
             retryOrFail(
-                    "the source has scripts, and a Redis before 7.0 can't be closed for their writes. Stop those who run"
-                            + " them and SCRIPT FLUSH, or stop all writers and cut over unfenced",
+                    "the source has scripts, whose writes can't be blocked before Redis 7.0. Stop the" + " clients that use them and run SCRIPT FLUSH, or stop all writers and cut over " + "unfenced",
                     nowNanos);
         } else if (isSurvey && mayBeFenced) {
             wasFoundClosed = true;
             heldSinceNanos = nowNanos;
             beginFencing();
         } else if (isFencing && isOfSet && !info.hasYielded()) {
-            note = "too few nodes of the source know that it is closed";
+            note = "waiting for a quorum of the source's nodes to confirm that writes are blocked";
             askAgain(nowNanos + (nowNanos - heldSinceNanos > HOLD_NANOS ? RETRY_NANOS : POLL_NANOS));
         } else if (isFencing && !isOfSet && rewrite == Rewrite.NOT_YET) {
             rewrite = Rewrite.DUE;

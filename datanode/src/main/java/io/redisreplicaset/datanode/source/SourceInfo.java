@@ -32,7 +32,8 @@ public record SourceInfo(
     static final List<List<String>> SURVEY =
             List.of(List.of("CONFIG", "GET", FENCE_SETTING), List.of("INFO", "server"), List.of("INFO", "memory"));
 
-    /// Whether scripts can write to a fenced source. Before Redis 7.0 they ignore `min-replicas-to-write`.
+    /// Whether Lua scripts can still write to a source whose writes are blocked with `min-replicas-to-write`.
+    /// Before Redis 7.0 they ignore that setting.
     public enum Scripts {
         OBEY_FENCE,
         /// Scripts would bypass `min-replicas-to-write`, but the source has none cached.
@@ -70,6 +71,8 @@ public record SourceInfo(
         return "0".equals(fields.get("number_of_cached_scripts")) ? Scripts.WOULD_PASS_FENCE : Scripts.PASS_FENCE;
     }
 
+    /// Parses a replication id and offset from two INFO fields; empty if either is invalid.
+    ///
     /// @param beyond the amount to subtract from the reported offset
     private static Optional<SourcePosition> position(Map<String, String> fields, String id, String offset, int beyond) {
         String hex = fields.getOrDefault(id, "");

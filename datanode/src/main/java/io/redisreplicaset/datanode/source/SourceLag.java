@@ -7,8 +7,8 @@ import java.util.Deque;
 /// Measures the replica set's lag behind its source. The source's offset is polled, and the lag is the age of the
 /// oldest polled offset not yet reached. This needs no remote clock.
 public final class SourceLag {
-    /// The maximum number of unreached offsets to keep. Dropping the rest slightly understates a lag of minutes while
-    /// it shrinks.
+    /// The maximum number of polled source offsets to remember until replication reaches them. Further samples are
+    /// dropped, which slightly understates a lag of minutes during catch-up.
     private static final int MAX_OPEN = 256;
 
     private static final long NANOS_PER_MILLI = 1_000_000;

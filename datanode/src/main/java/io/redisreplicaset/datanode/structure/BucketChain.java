@@ -22,7 +22,7 @@ final class BucketChain {
             if (found != 0) {
                 return found;
             }
-            long tail = memory.getLong(bucket + Long.BYTES); // four tags and the link
+            long tail = memory.getLong(bucket + Long.BYTES); // the last four hash tags and the overflow reference
             long others = (tail ^ wanted) | 0xFFFFFFFF00000000L;
             found = findIn(memory, layout, bucket, Long.BYTES, others, key, offset, length);
             int link = (int) (tail >>> Integer.SIZE);
@@ -33,10 +33,13 @@ final class BucketChain {
         }
     }
 
-    /// @param tags eight tags XORed with the searched tag, so a zero byte marks a candidate
+    /// Searches eight slots of a bucket for the key. Returns the slot's address, or 0.
+    ///
+    /// @param tags the slots' one-byte hashes XORed with the key's, so a zero byte marks a candidate
     private static long findIn(
             Memory memory, KeyLayout layout, long bucket, int index, long tags, byte[] key, int offset, int length) {
-        // A byte above a matching tag may be a false positive; the key comparison rejects it.
+        // Check each slot whose one-byte hash matches. `zeros` can report false positives, which the key comparison
+        // rejects.
         for (long hits = zeros(tags); hits != 0; hits &= hits - 1) {
             long slot = Buckets.slotAt(bucket, index + (Long.numberOfTrailingZeros(hits) >>> 3));
             int reference = memory.getInt(slot);
@@ -70,7 +73,8 @@ final class BucketChain {
         return 0;
     }
 
-    /// Returns the index of the bucket's first slot with this tag, or at least `Buckets.SLOTS` if there is none.
+    /// Returns the index of the bucket's first slot with this tag (one byte of the hash), or at least
+    /// `Buckets.SLOTS` if there is none.
     static int indexOfTag(Memory memory, long bucket, byte tag) {
         long wanted = ONES * (tag & 0xFF);
         long hits = zeros(memory.getLong(bucket) ^ wanted);

@@ -25,7 +25,7 @@ public final class Databases {
     private final long list;
     private final Contents[] contents;
 
-    /// Creates empty databases without replacing the active ones.
+    /// Creates empty databases. They replace the ones in use only when `activate` is called.
     public Databases(Memory memory, KeyHash hashing, KeyLayout layout, int count) {
         this.memory = memory;
         this.hashing = hashing;
@@ -39,7 +39,7 @@ public final class Databases {
         }
     }
 
-    /// Makes these the active databases.
+    /// Makes these the databases that snapshots read, by storing their reference at a fixed off-heap address.
     public void activate() {
         memory.willWrite(Memory.ROOTS, Integer.BYTES);
         memory.putInt(Memory.ROOTS, reference);

@@ -16,13 +16,13 @@ record Extents(int itemBytes, int firstShift) {
     private static final int SEGMENT_SHIFT = 15;
     private static final int SEGMENT_ITEMS = 1 << SEGMENT_SHIFT;
 
-    /// Bytes that the references take in a header.
+    /// The bytes that the owning structure must reserve in its header for the references to this array's allocations.
     int headerBytes() {
         return (Integer.SIZE - firstShift) * Integer.BYTES;
     }
 
-    /// Adds the first extent's length to an index. The result's highest bit then selects the extent, and the other bits
-    /// are the index within it.
+    /// Biases an item's index by the length of the first extent (allocation). Extents double in size, so the
+    /// result's highest bit selects the extent, and the other bits are the index within it.
     private int number(int item) {
         return item + (1 << firstShift);
     }
@@ -35,12 +35,12 @@ record Extents(int itemBytes, int firstShift) {
         return number >= 2 * SEGMENT_ITEMS;
     }
 
-    /// The number of items in the extent or segment that holds an item.
+    /// The capacity, in items, of the allocation that holds an item.
     private static int allocationItems(int number) {
         return Math.min(SEGMENT_ITEMS, Integer.highestOneBit(number));
     }
 
-    /// Where the reference to the extent or segment that holds an item is stored.
+    /// Returns the address that stores the reference to the allocation holding an item.
     private long allocationSlot(DataReader data, long header, int number) {
         long slot = slotOf(header, number);
         if (!isSegmented(number)) {
@@ -64,23 +64,23 @@ record Extents(int itemBytes, int firstShift) {
         return data.at(allocation) + (long) indexInAllocation(number) * itemBytes;
     }
 
-    /// Whether an item is the first of its extent or segment.
+    /// Whether an item is the first in one of the allocations that make up the array.
     boolean isFirst(int item) {
         return firstOf(item) == item;
     }
 
-    /// The first item of the extent or segment that holds `item`.
+    /// The index of the first item in the same allocation as `item`.
     int firstOf(int item) {
         return item - indexInAllocation(number(item));
     }
 
-    /// The number of contiguous items from `item` to the end of its extent or segment.
+    /// The number of contiguous items from `item` to the end of the allocation that holds it.
     int contiguousItems(int item) {
         int number = number(item);
         return allocationItems(number) - indexInAllocation(number);
     }
 
-    /// Allocates the extent or segment that starts at item `first`. If that fails, nothing changes.
+    /// Grows the array by one allocation, which starts at item `first`. If that fails, nothing changes.
     void add(Memory memory, long header, int first) {
         int number = number(first);
         int allocation = memory.allocate((long) allocationItems(number) * itemBytes);
@@ -96,7 +96,7 @@ record Extents(int itemBytes, int firstShift) {
         store(memory, allocationSlot(memory, header, number), allocation);
     }
 
-    /// Frees the last extent or segment, which starts at item `first`.
+    /// Shrinks the array by freeing its last allocation, which starts at item `first`.
     void remove(Memory memory, long header, int first) {
         int number = number(first);
         memory.free(memory.getInt(allocationSlot(memory, header, number)));
@@ -105,7 +105,8 @@ record Extents(int itemBytes, int firstShift) {
         }
     }
 
-    /// Defragments the small extents and the arrays of segments. Segments are too large to be fragmented.
+    /// Defragments the array's small allocations, and the tables that refer to its large ones. Large allocations
+    /// cause no fragmentation.
     void compact(Memory memory, long header, int items) {
         for (int first = 0; first < items; first += number(first)) {
             long slot = slotOf(header, number(first));

@@ -51,7 +51,7 @@ public final class KeyHash {
             last |= (bytes[at + i] & 0xFFL) << (8 * i);
         }
         v3 ^= last;
-        // One round for the last word, three to finish.
+        // SipHash-1-3: one compression round for the last word, then three finalization rounds.
         for (int round = 0; round < 4; round++) {
             v0 += v1;
             v1 = Long.rotateLeft(v1, 13) ^ v0;

@@ -103,12 +103,12 @@ public final class LinearHashTable {
         return BucketChain.slotOf(memory, bucketOf(hash), record) != 0;
     }
 
-    /// The slot of a record that is in the table.
+    /// Returns the address of the bucket slot that refers to `record`, which must be in the table.
     public long slotOf(int hash, int record) {
         long slot = BucketChain.slotOf(memory, bucketOf(hash), record);
         if (slot == 0) {
             throw new IllegalStateException(
-                    "record " + Integer.toUnsignedString(record) + " is not in the table where its hash says");
+                    "record " + Integer.toUnsignedString(record) + " is missing from its hash bucket");
         }
         return slot;
     }
@@ -130,7 +130,7 @@ public final class LinearHashTable {
         memory.prefetchFully(references, 0, count);
     }
 
-    /// The record of a slot.
+    /// Returns the reference of the entry that a bucket slot points to.
     public int record(long slot) {
         return memory.getInt(slot);
     }
@@ -239,7 +239,7 @@ public final class LinearHashTable {
         long target = bucket(removed - Integer.highestOneBit(removed));
         setBuckets(removed);
         for (int i = 0; i < count; i++) {
-            BucketChain.add(memory, target, tags[i], moving[i]); // a merge needs only the tag, so no rehashing
+            BucketChain.add(memory, target, tags[i], moving[i]); // reuses the stored hash byte: no rehashing
         }
         if (Buckets.EXTENTS.isFirst(removed)) {
             Buckets.EXTENTS.remove(memory, Buckets.extentsAt(header), removed);

@@ -169,8 +169,8 @@ public final class Listpack extends ListpackReader {
         return memory.getByte(start + at) == (byte) ListpackEntry.END ? 0 : at;
     }
 
-    /// Returns the header's element count after a change. An overflowed count stays unknown, since only a scan could
-    /// restore it.
+    /// Returns the element count to store in the header after adding `change` elements. Once the 16-bit count has
+    /// overflowed it stays "unknown", since only a full scan could restore it.
     private int sizeAfter(int change) {
         int noted = headerCount();
         return noted == UNKNOWN_COUNT ? UNKNOWN_COUNT : noted + change;

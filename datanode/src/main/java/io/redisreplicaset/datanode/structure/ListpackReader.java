@@ -188,7 +188,7 @@ public class ListpackReader {
             case ListpackEntry.INT24 -> 3;
             case ListpackEntry.INT32 -> 4;
             case ListpackEntry.INT64 -> 8;
-            default -> throw new IllegalStateException("no element of a packed row begins with " + kind);
+            default -> throw new IllegalStateException("invalid listpack encoding byte " + kind);
         };
     }
 

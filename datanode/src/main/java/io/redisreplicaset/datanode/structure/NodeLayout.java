@@ -126,7 +126,7 @@ enum NodeLayout {
         }
     }
 
-    /// Moves entries, also within a node.
+    /// Moves a range of B+ tree entries to another tree node, or within the same one.
     void move(Memory memory, long from, int fromIndex, long to, int toIndex, int entries) {
         if (entries == 0) {
             return;

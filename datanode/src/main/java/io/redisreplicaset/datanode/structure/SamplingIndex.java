@@ -18,13 +18,15 @@ public final class SamplingIndex {
     private static final int REFERENCES = 12;
     private static final int HEADER_SIZE = REFERENCES + EXTENTS.headerBytes();
 
-    /// Below this capacity, growing the array needs only a small allocation.
+    /// Below this many slots, `reserve` does nothing: growing the array needs only a small allocation, for which
+    /// every write command has already reserved memory.
     private static final int LARGE = 8_000;
 
     /// The maximum number of empty slots trimmed from the end in one call.
     private static final int MAX_TRIMMED_SLOTS = 1024;
 
-    /// With less than 1/8 of the slots in use, sampling would be too slow, so gaps are filled even during a snapshot.
+    /// If fewer than one in this many slots is in use, random sampling is too slow. Empty slots are then filled
+    /// even during a snapshot, despite the copy-on-write cost.
     private static final int MAX_EMPTY = 8;
 
     private final Memory memory;
@@ -151,7 +153,7 @@ public final class SamplingIndex {
         return moved;
     }
 
-    /// Frees the last extent once at most 1/4 of the capacity is in use, and returns the new capacity.
+    /// Shrinks the array by its last allocation if at most 1/4 of the capacity is in use. Returns the new capacity.
     private int shrunk(int end) {
         int capacity = capacity();
         if (end > capacity / 4 || capacity <= FIRST) {

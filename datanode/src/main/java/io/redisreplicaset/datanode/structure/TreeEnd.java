@@ -43,7 +43,8 @@ public enum TreeEnd {
     private void updateEntry(Memory memory, NodeLayout layout, long node, int index, int before, Listpack listpack) {
         memory.willWrite(node, NodeLayout.SIZE);
         layout.weight(memory, node, index, layout.weight(memory, node, index) + 1L);
-        // An inner node references a listpack only if it is the first in that subtree.
+        // Store the listpack's new location if this entry refers to it. An inner tree node refers only to the first
+        // listpack of each subtree.
         if (this == FIRST || layout.record(memory, node, index) == before) {
             layout.entry(memory, node, index, listpack.gap(), listpack.reference());
         }

@@ -16,7 +16,7 @@ final class TreePath {
     static final int WEIGHT = 8;
     static final int HAS_WEIGHTS = 16;
 
-    /// With at least 8 entries per node, no tree that fits in memory reaches this height.
+    /// The maximum tree height. With at least 8 entries per tree node, no tree that fits in memory reaches it.
     private static final int MAX_LEVELS = 16;
 
     private final Memory memory;
@@ -123,7 +123,7 @@ final class TreePath {
         long node = memory.at(memory.getInt(header));
         for (int level = 0; level <= height; level++) {
             NodeLayout layout = layout(level);
-            // A position past the end also descends into the last child.
+            // In an inner tree node, stop at the last child, so that a position past the end still leads to a leaf.
             int last = NodeLayout.entries(memory, node) - (level == height ? 0 : 1);
             int index = 0;
             while (index < last) {
@@ -183,7 +183,8 @@ final class TreePath {
         memory.putLong(header + WEIGHT, size() + weight);
     }
 
-    /// Propagates the new first entry of the path's node at `level` to its ancestors.
+    /// Updates the ancestors after the first entry of the tree node at `level` has changed. Inner nodes store the
+    /// first entry of each subtree as its search key.
     private void setFirst(int level, long number, int record) {
         for (int above = level - 1; above >= 0; above--) {
             memory.willWrite(nodes[above], NodeLayout.SIZE);

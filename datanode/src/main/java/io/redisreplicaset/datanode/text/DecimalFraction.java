@@ -79,7 +79,8 @@ public final class DecimalFraction {
         return number.signum() < 0 ? rounded.negate() : rounded;
     }
 
-    /// Divides after a shift of the numerator; a negative one shifts the denominator.
+    /// Returns the quotient and remainder of `numerator * 2^shift / denominator`. A negative shift is applied to
+    /// the denominator, so that no bits are lost.
     private static BigInteger[] divide(BigInteger numerator, BigInteger denominator, int shift) {
         return shift < 0
                 ? numerator.divideAndRemainder(denominator.shiftLeft(-shift))

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.text;
 
 /// Integers in the canonical decimal form of RESP and the keyspace: no `+` sign, leading zeros or whitespace.
 public final class DecimalText {
-    /// Digits and sign of `Long.MIN_VALUE`.
+    /// The length of the longest decimal long: the digits and sign of `Long.MIN_VALUE`.
     public static final int MAX_LENGTH = 20;
 
     private DecimalText() {}

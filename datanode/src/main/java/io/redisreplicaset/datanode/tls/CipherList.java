@@ -78,7 +78,8 @@ final class CipherList {
         };
     }
 
-    /// `ECDHE-RSA-AES128-GCM-SHA256` for `TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256`.
+    /// Converts a JDK cipher suite name to OpenSSL's, such as `TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256` to
+    /// `ECDHE-RSA-AES128-GCM-SHA256`.
     private static String openSslName(String suite) {
         return suite.replaceFirst("^TLS_(RSA_)?", "")
                 .replace("WITH_", "")

@@ -34,7 +34,8 @@ final class Identity extends X509ExtendedKeyManager {
                     PrivateKeys.read(
                             files.text(keyFile), password, chain.getFirst().getPublicKey()));
         } catch (GeneralSecurityException | RuntimeException refused) {
-            // The JDK detects some corruption only when it uses the key, and then throws arbitrary runtime exceptions.
+            // Runtime exceptions count as an invalid key too: the JDK throws arbitrary ones when it first uses a
+            // corrupt key.
             throw files.refusal(keyFile, PlainReason.of(refused));
         }
     }

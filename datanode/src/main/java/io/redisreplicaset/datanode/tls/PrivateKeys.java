@@ -51,7 +51,7 @@ final class PrivateKeys {
                     "wanted an " + certified.getAlgorithm() + " key as in the certificate, got something else", other);
         }
         if (!belongTogether(key, certified)) {
-            throw new GeneralSecurityException("wanted the key of the certificate, got another one");
+            throw new GeneralSecurityException("the private key does not match the certificate");
         }
         return key;
     }
@@ -71,7 +71,7 @@ final class PrivateKeys {
         try {
             return signature.verify(signed);
         } catch (SignatureException _) {
-            return false; // a key of another length
+            return false; // thrown if the private and public key differ in length
         }
     }
 

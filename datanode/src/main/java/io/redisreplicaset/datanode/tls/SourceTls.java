@@ -30,7 +30,8 @@ public final class SourceTls {
             context = SSLContext.getInstance("TLS");
             context.init(certificate.isEmpty() ? null : identity(certificate, key), trust, null);
         } catch (GeneralSecurityException | RuntimeException refused) {
-            // The JDK detects some corruption only when it uses the key, and then throws arbitrary runtime exceptions.
+            // Runtime exceptions count as invalid input too: the JDK throws arbitrary ones when it first uses a corrupt
+            // key.
             throw new IllegalArgumentException("tls: " + PlainReason.of(refused), refused);
         }
     }

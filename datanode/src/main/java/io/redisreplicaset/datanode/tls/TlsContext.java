@@ -29,7 +29,8 @@ public final class TlsContext {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     static {
-        // Otherwise a client could trigger unlimited handshakes, bypassing the limits on new connections.
+        // Reject TLS renegotiation, with which a client could trigger unlimited handshakes and bypass the limits on new
+        // connections.
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     }
 
@@ -83,7 +84,7 @@ public final class TlsContext {
             factory.init(store);
             return factory.getTrustManagers();
         } catch (GeneralSecurityException | IOException missing) {
-            throw new IllegalStateException("this Java can't check certificates", missing);
+            throw new IllegalStateException("this JVM does not support certificate validation", missing);
         }
     }
 
@@ -95,11 +96,12 @@ public final class TlsContext {
                     .setSessionCacheSize(Math.toIntExact(options.get(Directives.TLS_SESSION_CACHE_SIZE)));
             context.getServerSessionContext()
                     .setSessionTimeout(Math.toIntExact(options.get(Directives.TLS_SESSION_CACHE_SECONDS)));
-            // Outgoing connections never resume sessions. Use 1, because 0 means unlimited.
+            // Minimize the client session cache, since outgoing connections never resume sessions. A size of 0 would
+            // mean unlimited.
             context.getClientSessionContext().setSessionCacheSize(1);
             return context;
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java has no TLS", missing);
+            throw new IllegalStateException("this JVM does not support TLS", missing);
         }
     }
 
@@ -132,7 +134,8 @@ public final class TlsContext {
 
     /// Creates the TLS engine for an incoming connection.
     public SSLEngine serverEngine() {
-        // The JDK cannot disable session resumption, so use a fresh context, which has no cached sessions.
+        // With `tls-session-caching no`, give each connection a fresh SSLContext without cached sessions: the JDK has
+        // no switch to disable resumption.
         SSLContext context = options.get(Directives.TLS_SESSION_CACHING) ? server : context(asServer, trust, options);
         SSLEngine engine = engine(context, false);
         switch (options.get(Directives.TLS_AUTH_CLIENTS)) {
@@ -182,7 +185,7 @@ public final class TlsContext {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("a certificate that was read has no digest", impossible);
+            throw new IllegalStateException("can't compute the certificate's SHA-256 fingerprint", impossible);
         }
     }
 }

@@ -59,7 +59,8 @@ public final class TlsReloader {
             String why = String.valueOf(unusable.getMessage());
             failures = why.equals(failure) ? Math.min(failures + 1, 3) : 1;
             failure = why;
-            // Report on the second failure: the first poll may have seen the new certificate with the old key.
+            // Report an error only when it occurs twice in a row. During a rotation, a single poll may see the new
+            // certificate with the old key.
             return failures == 2 ? new PollResult.Unusable(why) : new PollResult.Nothing();
         }
     }

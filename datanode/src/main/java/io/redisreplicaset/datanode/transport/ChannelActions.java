@@ -26,8 +26,8 @@ final class ChannelActions {
         });
     }
 
-    /// Passes exceptions to the pipeline for the session to handle. Netty would only log an exception thrown by a
-    /// listener.
+    /// Runs a future's callback and passes any exception to the channel pipeline's error handler. Netty would only
+    /// log it.
     private static void run(Runnable then, ChannelPipeline pipeline) {
         try {
             then.run();

@@ -119,8 +119,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
             // Defer the flush, so that the I/O thread is woken once per event-loop iteration.
             markUnflushed();
         } else if (mainLoop.kind().defersWrites()) {
-            // Flush now: io_uring writes queued after the reads would wait for the end of the iteration, including its
-            // scripts.
+            // With io_uring, flush right away. Batched replies would be submitted only after the whole event-loop
+            // iteration, which may include a long script.
             flush();
         } else {
             isInBatch = true;
@@ -188,9 +188,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
                 && (!isUnauthenticated || room.hasForUnauthenticated(size))) {
             return true;
         }
-        engine.log("Closing client addr=" + remoteAddress + ": it sends " + size
-                + " bytes, and requests that have not arrived whole, or wait, take " + room.takenBytes()
-                + " bytes of the heap already");
+        engine.log("Closing client addr=" + remoteAddress + ": no memory to buffer " + size + " bytes of input; query buffers already use " + room.takenBytes() + " bytes of the heap");
         close();
         return false;
     }
@@ -282,7 +280,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         return isClosing;
     }
 
-    /// I/O threads call this too.
+    /// Adjusts the count of pending output bytes that reference stored values instead of copying them. Thread-safe,
+    /// because I/O threads call it when they release a buffer.
     void countSharedOutput(int bytes) {
         sharedOutput.addAndGet(bytes);
     }
@@ -303,7 +302,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         try {
             return context().alloc().directBuffer(size, size).writeBytes(bytes, offset, size);
         } catch (OutOfMemoryError full) {
-            engine.log("Closing client addr=" + remoteAddress + ": there is no room for a reply of " + size + " bytes: "
+            engine.log("Closing client addr=" + remoteAddress + ": out of buffer memory for a reply of " + size + " bytes: "
                     + full.getMessage());
             close();
             return Unpooled.EMPTY_BUFFER;
@@ -497,8 +496,8 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     void abort() {
         isClosing = true;
         if (client != null) {
-            // The engine learns of the disconnect only later, and must not serve this client's blocked request
-            // meanwhile.
+            // Mark the client as closing now. Netty reports the disconnect only later, and until then a blocked command
+            // such as BLPOP could still be served.
             client.closeAfterReply();
         }
         ChannelHandlerContext ctx = context;
@@ -534,7 +533,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
         afterFlush = task;
     }
 
-    /// Null once the connection is refused or closed.
+    /// The engine's state for this client; null once the connection is refused or closed.
     @Nullable
     Client client() {
         return client;
@@ -547,7 +546,7 @@ final class ClientSession extends ChannelInboundHandlerAdapter implements Connec
     ChannelHandlerContext context() {
         ChannelHandlerContext ctx = context;
         if (ctx == null) {
-            throw new IllegalStateException("a session that was never active");
+            throw new IllegalStateException("the client session is not active");
         }
         return ctx;
     }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// Moves a new connection on a replica set member's `port` to the right event loop, then removes itself from the
 /// pipeline.
 ///
-/// The first bytes decide. The operator's login and a peer's heartbeat login go to the [StandbyLoop]; all others go to
-/// their home loop, the main loop or an I/O thread. A channel moves only while it has no session, so no other thread
-/// can write to it meanwhile.
+/// The first bytes decide. Operator and peer heartbeat connections go to the [StandbyLoop], which can answer while the
+/// main thread is busy. All others go to their home loop: the main loop or an I/O thread. A channel moves only while it
+/// has no session, so no other thread can write to it meanwhile.
 final class ConnectionSorter extends ChannelInboundHandlerAdapter {
-    /// Sent before a heartbeat connection's login to distinguish it from a replica's. The request parser of every
-    /// release ignores it.
+    /// An empty line that a peer sends before AUTH to mark a heartbeat connection, since replication connections
+    /// log in as the same user. The request parser of every release ignores it.
     static final String HEARTBEAT_PREFACE = "\r\n";
 
     private static final String OPERATOR = "\r\n$4\r\nAUTH\r\n$10\r\nreplicaset\r\n";
@@ -41,8 +41,8 @@ final class ConnectionSorter extends ChannelInboundHandlerAdapter {
     private final BiConsumer<Channel, ClientSession> attach;
     private final HeldInput held;
 
-    /// Created before the first read on the main loop or an I/O thread, because a silent connection also counts as a
-    /// client.
+    /// A provisional client session, created before the first read so that a connection that sends nothing still
+    /// counts as a client. Exists only on the main loop or an I/O thread.
     private @Nullable ClientSession session;
 
     private boolean isMoving;
@@ -186,7 +186,7 @@ final class ConnectionSorter extends ChannelInboundHandlerAdapter {
         leave(ctx);
     }
 
-    /// Replays the held events to the next handler.
+    /// Removes this handler from the pipeline, and passes the buffered input and any half-close on to the next one.
     private void leave(ChannelHandlerContext ctx) {
         byte[] bytes = held.take();
         ctx.pipeline().remove(this);

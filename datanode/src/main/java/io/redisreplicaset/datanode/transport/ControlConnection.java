@@ -21,18 +21,19 @@ import org.jspecify.annotations.Nullable;
 /// Both threads take input from one buffer under this object's lock. The standby thread does so only when the session
 /// has no unanswered input, so replies stay in order and none is sent twice.
 final class ControlConnection extends ChannelInboundHandlerAdapter {
-    /// Reading pauses while this much waits for the main thread.
+    /// Reading from the socket pauses while this many bytes of input are waiting for the main thread.
     private static final int MAX_WAITING_BYTES = 2 * StandbyLoop.READ_BYTES;
 
     private final StandbyLoop standby;
     private final BusyResponder responder;
 
-    // Used only by the standby thread.
+    // These fields are used only by the standby thread, which does this connection's I/O.
     private @Nullable ChannelHandlerContext context;
     private @Nullable Runnable delivery;
     private boolean hasInputEnded;
 
-    // Guarded by this.
+    // The unanswered input. It and the following fields are shared with the main thread, and guarded by this object's
+    // lock.
     private final HeldInput input;
     private BusyResponder.@Nullable Login login = BusyResponder.Login.ANONYMOUS;
     private boolean hasLoginChanged;
@@ -189,8 +190,9 @@ final class ControlConnection extends ChannelInboundHandlerAdapter {
         session.flush();
     }
 
-    /// Lets the standby thread answer again once the session has answered all its input. The task is queued after the
-    /// session's writes on the same loop, which keeps replies in order.
+    /// Once the main thread has answered all its input, lets the standby thread (which replies while the main
+    /// thread is busy) answer again. The switch is queued behind the session's writes on the same event loop, which
+    /// keeps replies in order.
     private void handBack(ClientSession session) {
         Client client = session.client();
         if (isSessionAtWork && client != null && session.inputBytes() == 0) {

@@ -25,8 +25,8 @@ final class DrainClosePolicy implements ProxyClosePolicy {
     /// last replies.
     static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// How long a connection may stay proxied to a former master. A live one returns its clients much sooner; a frozen
-    /// or powered-off one never does.
+    /// How long a client may stay proxied to a node that is no longer master. A running ex-master hands its clients
+    /// back to the proxy much sooner; a frozen or powered-off one never does.
     static final long SUPERSEDED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final ByteBuf PING =
@@ -36,8 +36,8 @@ final class DrainClosePolicy implements ProxyClosePolicy {
     private boolean hadTraffic;
     private boolean isShuttingDown;
 
-    // The last time at which, respectively: there was traffic, no shutdown was pending, the target was master, and
-    // requests were forwarded.
+    // These four fields hold the last time at which the connection had traffic, this node was not shutting down, the
+    // proxy's target was master, and requests were being forwarded.
     private long lastTrafficNanos;
     private long nodeStayedNanos;
     private long masterStayedNanos;

@@ -27,7 +27,8 @@ final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements
         this.context = IoThreadBridge.replaceSession(ofSession, this);
     }
 
-    /// Takes the connection over from its session after the session's last reply.
+    /// Starts returning a client to the node that proxies it: replaces the session handler and sends the serialized
+    /// session. Call it after the session's last reply.
     static void begin(MasterPort port, ChannelHandlerContext ofSession, HandoffBuffer buffered) {
         HandoffReturnHandler way = new HandoffReturnHandler(port, ofSession, buffered);
         port.addClosing(way);
@@ -66,8 +67,8 @@ final class HandoffReturnHandler extends ChannelInboundHandlerAdapter implements
         ChannelFuture _ = context.write(kind.of(bytes), context.voidPromise());
     }
 
-    /// Aborts the handoff. Without an END frame the proxy disconnects the client, so the requests returned so far never
-    /// run.
+    /// Aborts the session handoff by closing the connection. The proxy node receives no END frame, so it
+    /// disconnects the client and runs none of the requests returned to it.
     private void abort() {
         isOver = true;
         ChannelActions.close(context);

@@ -35,8 +35,8 @@ final class HandshakeQueue {
         this.maxStalled = maxStalled;
     }
 
-    /// Adds a new connection. At the limit, evicts the oldest entry of the longer queue (silent or waiting), so that
-    /// idle connections cannot lock others out.
+    /// Adds a new connection. At the limit, evicts the oldest from the larger of two groups: connections that have
+    /// sent nothing, and those waiting for a handshake slot. Idle connections thus cannot lock others out.
     synchronized void register(PendingHandshake newcomer) {
         if (silent.size() + waiting.size() >= maxNewcomers) {
             (silent.size() >= waiting.size() ? silent : waiting)
@@ -80,7 +80,7 @@ final class HandshakeQueue {
 
     private void begin(PendingHandshake next) {
         if (shaking.size() + stalled.size() >= maxShaking + maxStalled) {
-            stalled.removeFirst().abort("the handshake has stalled, while others wait for theirs");
+            stalled.removeFirst().abort("the handshake has stalled while other connections are waiting");
         }
         shaking.add(next);
         next.startHandshake();

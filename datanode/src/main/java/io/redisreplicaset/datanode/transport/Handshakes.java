@@ -24,7 +24,7 @@ import javax.net.ssl.SSLEngine;
 final class Handshakes {
     static final long DEADLINE_SECONDS = 10;
 
-    static final String NO_ROOM = "records that have not arrived whole take all the memory that there is for them";
+    static final String NO_ROOM = "the memory limit for incomplete TLS records is reached";
 
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
@@ -84,7 +84,8 @@ final class Handshakes {
         TlsInboundThrottle intake = new TlsInboundThrottle(threads);
         SslHandler tls = new SslHandler(engine, intake::compute);
         boolean isLink = engine.getUseClientMode();
-        // For incoming connections, `TlsDetectionHandler` enforces the deadline.
+        // Set Netty's handshake timeout only on outgoing connections. `TlsDetectionHandler` enforces it for incoming
+        // ones.
         tls.setHandshakeTimeout(isLink ? DEADLINE_SECONDS : 0, TimeUnit.SECONDS);
         tls.setCumulator((_, kept, arrived) -> {
             if (!isLink && !inputBudget.hasRoomFor(kept, arrived)) {
@@ -97,8 +98,9 @@ final class Handshakes {
         return intake;
     }
 
-    /// Passes input to the session. A client waiting on the master port has reading paused, but data can arrive with
-    /// its first read or its handshake. That data stays buffered, so it counts against the TLS input budget.
+    /// Passes input to the next handler. If reading is paused, as for a client that waits for a master to be known,
+    /// data can still arrive with the first read or the handshake. It stays buffered, so it counts against the
+    /// memory limit for TLS input.
     void deliver(ChannelHandlerContext ctx, ByteBuf bytes, boolean autoRead) {
         if (autoRead || ctx.channel().config().isAutoRead()) {
             ctx.fireChannelRead(bytes);
@@ -124,7 +126,7 @@ final class Handshakes {
     void failed(Channel channel, String why) {
         log.log(
                 mayWarn() ? NodeLog.Level.WARNING : NodeLog.Level.VERBOSE,
-                "No TLS with " + ConnectionAddresses.of(channel).remote() + ": " + why.replaceAll("\\p{Cntrl}", " "));
+                "TLS failed with " + ConnectionAddresses.of(channel).remote() + ": " + why.replaceAll("\\p{Cntrl}", " "));
     }
 
     private synchronized boolean mayWarn() {

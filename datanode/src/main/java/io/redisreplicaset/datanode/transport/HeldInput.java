@@ -4,7 +4,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Bytes of one connection that wait for its session. All such connections share one budget. Not thread-safe.
+/// Buffers a connection's input until a client session can process it. All instances share one memory limit. Not
+/// thread-safe.
 final class HeldInput {
     /// The limit on buffered input across all connections. Reading normally pauses much earlier, but a half-closed
     /// socket is read to EOF.

@@ -18,7 +18,7 @@ final class IoThreadBridge extends ChannelDuplexHandler {
     private final MainEventLoop mainLoop;
     private final boolean mayWait;
 
-    /// Main thread only.
+    /// The handler that receives this connection's events. Accessed only on the main thread.
     private ChannelInboundHandler session;
 
     IoThreadBridge(MainEventLoop mainLoop, ChannelInboundHandler session) {

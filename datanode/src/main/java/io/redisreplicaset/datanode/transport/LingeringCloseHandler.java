@@ -24,7 +24,7 @@ final class LingeringCloseHandler extends ChannelInboundHandlerAdapter implement
         this.context = IoThreadBridge.replaceSession(proxyContext, this);
     }
 
-    /// Takes the connection over from its proxy handler after the last reply.
+    /// Starts the lingering close by replacing the connection's proxy handler. Call it after the last reply is written.
     static void begin(MasterPort port, ChannelHandlerContext proxyContext) {
         LingeringCloseHandler farewell = new LingeringCloseHandler(port, proxyContext);
         port.addClosing(farewell);

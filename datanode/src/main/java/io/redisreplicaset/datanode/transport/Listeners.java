@@ -106,10 +106,10 @@ public final class Listeners {
     /// @throws ConfigException an address or port can't be bound
     public void rebind(Settings settings, String refusal) throws ConfigException {
         if (masterPort.isPresent()) {
-            throw new ConfigException("the set knows this node by its address");
+            throw new ConfigException("a replica set member can't change its address at runtime");
         }
         if (mainLoop.kind() == TransportKind.NIO) {
-            throw new ConfigException("this transport gives no address up while the node runs");
+            throw new ConfigException("the NIO transport can't change listening addresses at runtime");
         }
         try {
             updateBindings(settings);
@@ -155,7 +155,7 @@ public final class Listeners {
             hasOne |= channels.containsKey(endpoint) || bind(endpoint, bootstrap.get());
         }
         if (!hasOne) {
-            throw new PortRefused(number, "None of the addresses of bind can be had with port " + number, null);
+            throw new PortRefused(number, "None of the bind addresses is available on port " + number, null);
         }
     }
 
@@ -196,7 +196,7 @@ public final class Listeners {
         }
     }
 
-    /// `rwxr-x---` for 750.
+    /// Converts `unixsocketperm` digits to symbolic permissions, such as 750 to `rwxr-x---`.
     private static String symbolic(int decimalDigits) {
         StringBuilder text = new StringBuilder();
         for (int digit : new int[] {decimalDigits / 100, decimalDigits / 10 % 10, decimalDigits % 10}) {
@@ -216,7 +216,8 @@ public final class Listeners {
         return new ClientSession(engine, mainLoop, new SessionHandoff(engine, masterPort));
     }
 
-    /// The standby thread accepts, and each connection is registered with a loop later.
+    /// Creates the listener for a replica set member's `port`. A separate thread accepts, so that the operator can
+    /// connect while the main thread is busy. Each connection is assigned to an event loop afterwards.
     private ServerBootstrap memberBootstrap(StandbyLoop loop, Optional<TlsDetectionHandler.Plain> tls) {
         SharedReadBuffer readBuffer = new SharedReadBuffer(MainEventLoop.READ_BYTES);
         return listener()
@@ -238,7 +239,8 @@ public final class Listeners {
                 }));
     }
 
-    /// Auto-read stays off until it is known whether the client is served locally or proxied.
+    /// Creates the listener for `replicaset-master-port`. Auto-read stays off until it is known whether the client
+    /// is served locally or proxied to the master.
     private ServerBootstrap masterBootstrap(MasterPort port, Optional<TlsDetectionHandler.Plain> tls) {
         return bootstrap(() -> new ProxiedClient(port, engine), tls).childOption(ChannelOption.AUTO_READ, false);
     }
@@ -263,14 +265,16 @@ public final class Listeners {
                                 .maxMessagesPerRead(ACCEPTS_PER_ITERATION));
     }
 
-    /// @param finish appends the last handler
+    /// Sets up accepted connections: socket options and, if enabled, TLS detection.
+    ///
+    /// @param finish appends the pipeline's last handler
     private ChannelInitializer<Channel> initializer(Optional<TlsDetectionHandler.Plain> tls, Consumer<Channel> finish) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
                 SocketOptions.tune(channel, engine.settings());
-                // After a half-close, the session first answers the requests received, then closes the connection
-                // itself.
+                // Keep the connection open when the client shuts down its output, so that the session can answer the
+                // requests already received before closing.
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
                 if (tls.isPresent()) {
                     channel.pipeline()

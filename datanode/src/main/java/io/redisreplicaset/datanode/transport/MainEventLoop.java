@@ -154,7 +154,7 @@ public final class MainEventLoop {
         inbox.close();
         Throwable cause = failure;
         if (cause != null) {
-            throw new IllegalStateException("the engine met a fault of its own", cause);
+            throw new IllegalStateException("internal error on the main thread", cause);
         }
         for (int i = 0; i < unflushed.size(); i++) {
             unflushed.get(i).flush();
@@ -165,7 +165,7 @@ public final class MainEventLoop {
 
     private void runReady(long maySleepNanos) {
         if (maySleepNanos <= 0) {
-            // Not run(0): that waits until something arrives.
+            // Poll without blocking. Netty's `run(0)` would block until an event arrives.
             loop.runNow();
         } else if (maySleepNanos < BusyPollPolicy.NANOS || !busyPoll()) {
             loop.run(Math.min(MAX_SLEEP_NANOS, maySleepNanos));
@@ -189,8 +189,8 @@ public final class MainEventLoop {
         return true;
     }
 
-    /// Serves all ready connections from within an event-loop iteration. Allowed only after that iteration's read
-    /// phase.
+    /// Serves other ready connections while a long script runs. This re-enters the event loop, which is allowed
+    /// only after the current iteration's read phase.
     private void serve() {
         loop.runNow();
         replies.flush();

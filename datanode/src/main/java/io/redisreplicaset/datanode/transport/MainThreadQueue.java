@@ -31,8 +31,8 @@ final class MainThreadQueue {
         }
     }
 
-    /// Enqueues regardless of capacity, for the standby thread, which must never block. It queues at most a few events
-    /// per session.
+    /// Enqueues even if the queue is full. This is for the thread that answers heartbeats while the main thread is
+    /// busy: it must never block, and queues only a few events per connection.
     void putWithoutWaiting(Runnable event) {
         if (append(event, 0)) {
             wakeMainThread.run();

@@ -93,7 +93,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
         }
     }
 
-    /// Creates a proxy connection for one client, over which the master can hand the session back.
+    /// Creates the connection that proxies one client to the master. In a switchover, the master returns the
+    /// client's session state over it.
     ProxyConnection link(
             MasterRoute.There master,
             ReplicaSetTlsMode.ClientSecurity client,
@@ -109,8 +110,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
             MasterRoute.There master, ReplicaSetTlsMode.ClientSecurity client, ProxyConnection.Listener listener) {
         List<String> announcement = new ArrayList<>(
                 List.of("REPLICASET", "CLIENT", settings.get(Directives.REPLICASET_ID), Long.toString(master.epoch())));
-        // Send the client's TLS status only over TLS. A master that accepts plaintext accepts any client, and may be
-        // too old to know this argument.
+        // Pass on whether the client uses TLS only if connections between nodes are encrypted. Otherwise the master
+        // accepts any client anyway, and its release may not know this argument.
         if (ReplicaSetTlsMode.of(settings).encryptsLinks()) {
             announcement.add(client.word());
         }
@@ -129,7 +130,8 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
         proxied.poll(directory.get(), mainLoop.nanos());
     }
 
-    /// Registers a client as waiting for a master, initially or after a handoff.
+    /// Registers a client as waiting for a master, because it has just connected or its previous master has stepped
+    /// down.
     void awaitMaster(ProxiedClient proxied) {
         all.add(proxied);
         awaitingMaster.add(proxied);

@@ -70,7 +70,8 @@ final class PacedWrites extends ChannelDuplexHandler {
     public void flush(ChannelHandlerContext ctx) {
         if (windowBytes >= maxWindowBytes && !awaitsWindow) {
             awaitsWindow = true;
-            // Scheduled, since the loop would run a plain task before it looks at other connections.
+            // Send the next chunk once this one is written. Use a scheduled task, because Netty would run a plain task
+            // before serving other connections.
             ChannelFuture _ = ctx.write(Unpooled.EMPTY_BUFFER).addListener(_ -> {
                 var _ = ctx.executor().schedule(() -> nextWindow(ctx), 1, TimeUnit.NANOSECONDS);
             });
@@ -87,9 +88,10 @@ final class PacedWrites extends ChannelDuplexHandler {
         flush(ctx);
     }
 
-    /// A proxy half-closes its connection and still awaits the replies. Pacing ends there: once the output of a
-    /// half-closed epoll channel has drained, Netty closes it at the next write that blocks. A TLS client's own
-    /// connection is about to be closed, so its output is not encrypted in vain.
+    /// Stops pacing and writes all queued output when the peer half-closes, as a proxy node does while still
+    /// awaiting replies. Once the output of a half-closed epoll channel has drained, Netty closes it at the next
+    /// write that blocks. A direct TLS client is excluded: it is about to be closed, so encrypting its output would
+    /// be wasted.
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         ChannelPipeline pipeline = ctx.pipeline();

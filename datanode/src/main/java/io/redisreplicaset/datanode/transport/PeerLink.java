@@ -47,7 +47,7 @@ final class PeerLink {
     private @Nullable ChannelHandlerContext context;
     private boolean isOpening;
 
-    /// Whether the mutual authentication is far enough for heartbeats to be sent.
+    /// Whether the peer has authenticated and this node has sent its own credentials, so that heartbeats may be sent.
     private boolean isLoggedIn;
 
     private boolean isClosed;
@@ -142,7 +142,7 @@ final class PeerLink {
     private final class Handler extends ChannelInboundHandlerAdapter {
         private final ReplyParser replies = new ReplyParser(MAX_ANSWER_BYTES);
 
-        /// The login in progress; null once the peer's proof has arrived.
+        /// The mutual challenge-response login in progress; null once the peer has answered the challenge.
         private @Nullable LoginCall login;
 
         private boolean awaitsLogin;
@@ -238,7 +238,7 @@ final class PeerLink {
             if (value instanceof RespValue.Int(long number)) {
                 return number;
             }
-            throw new RespProtocolException("heartbeat: wanted a whole number, got '" + value.asText() + "'");
+            throw new RespProtocolException("heartbeat: wanted an integer, got '" + value.asText() + "'");
         }
 
         @Override

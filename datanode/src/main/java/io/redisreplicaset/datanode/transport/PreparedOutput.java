@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Output of one client in Netty buffers, which can wait for a quorum before it is sent.
+/// One client's replies in Netty buffers. Sending is a separate step, so that they can be held until enough replicas
+/// have acknowledged the write.
 final class PreparedOutput implements ByteSink, Connection.Outgoing {
     /// Larger output is split into buffers of this size, which do not fragment the pool and are each freed once sent.
     static final int BUFFER_BYTES = 256 * 1024;

@@ -97,7 +97,7 @@ final class PrewarmedConnections {
             isReady = true;
         }
 
-        /// Unsolicited data can only be a rejection, so close the connection.
+        /// Closes an unused connection that receives data. No request was sent on it, so the data can only be an error.
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             ReferenceCountUtil.release(message);

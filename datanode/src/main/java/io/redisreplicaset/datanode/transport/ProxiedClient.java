@@ -60,7 +60,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
     private boolean requestsHaveEnded;
     private boolean clientHasEnded;
 
-    /// The master is of a release that does not know `REPLICASET CARRY`.
+    /// Whether the master runs an older release without `REPLICASET CARRY`, so that the client is proxied without
+    /// support for moving its session in a switchover.
     private boolean usesLegacyProtocol;
 
     ProxiedClient(MasterPort port, Engine engine) {
@@ -86,7 +87,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
     private ChannelHandlerContext context() {
         ChannelHandlerContext ctx = context;
         if (ctx == null) {
-            throw new IllegalStateException("a passage that was never active");
+            throw new IllegalStateException("the proxied client is not active");
         }
         return ctx;
     }
@@ -245,7 +246,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         readMore(state == State.PASSING && !buffered.hasRequests() && open.takesMore() && closePolicy.isForwarding());
     }
 
-    /// Retries unless the rejection is permanent: a node that was just promoted or demoted may answer differently soon.
+    /// Handles the master's refusal of this proxied client. Retries unless the error is permanent, because a node
+    /// that was just promoted or demoted may soon answer differently.
     @Override
     public void refused(String why) {
         port.connectQueue().connecting(-1);
@@ -285,8 +287,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         }
     }
 
-    /// Starts taking the session back from a former master. The half-close shows that master where the unexecuted
-    /// requests end.
+    /// Starts taking the client's session back from a master that has stepped down. Half-closes the connection to
+    /// that master, so that it knows when it has received all the requests that it must return.
     private void beginReturn() {
         if (state == State.PASSING) {
             state = State.RETURNING;
@@ -391,8 +393,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         if (event instanceof ChannelInputShutdownEvent) {
             clientHasEnded = true;
             if (hasSessionState() || state == State.RETURNING) {
-                // Close, as a master does with a half-closed blocked client: a BLPOP could pop an element that is never
-                // delivered.
+                // Disconnect a client that half-closes while its session moves to a new master. It may be gone, and its
+                // pending BLPOP would pop an element that is never delivered.
                 end();
             } else {
                 endRequests();

@@ -25,6 +25,8 @@ sealed interface ProxyClosePolicy permits MaxAgeClosePolicy, DrainClosePolicy {
     /// Whether the proxy still reads from the client.
     boolean isForwarding();
 
+    /// Returns whether to keep forwarding, stop forwarding or close the connection now.
+    ///
     /// @param nodeEnds whether the node is shutting down and waits for this connection
     /// @param anotherIsMaster whether the proxy's target has been replaced as master
     Stage at(long nowNanos, boolean nodeEnds, boolean anotherIsMaster);

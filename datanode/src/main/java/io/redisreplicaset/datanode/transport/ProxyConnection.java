@@ -173,7 +173,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void takeAnswer(ChannelHandlerContext ctx, ByteBuf bytes) {
-        // Consume one line at a time, because frames may directly follow the reply.
+        // Consume the master's handshake replies one line at a time, because data for the client may follow in the same
+        // buffer.
         int lineBytes = bytes.bytesBefore((byte) '\n') + 1;
         byte[] arrived = new byte[lineBytes > 0 ? lineBytes : bytes.readableBytes()];
         bytes.readBytes(arrived);
@@ -195,7 +196,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter {
     ///     more is sent
     private void proveAndAsk(ChannelHandlerContext ctx, Optional<List<String>> proof) {
         if (proof.isEmpty()) {
-            failed("the node there does not prove that it is of this set: " + LoginCall.POSSIBLE_CAUSES);
+            failed("the peer failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
             return;
         }
         ask(ctx, proof.get(), true);

@@ -21,11 +21,13 @@ import java.util.function.BiConsumer;
 enum ProxyFrame {
     /// Replies to forward to the client.
     REPLIES('R'),
-    /// The serialized session, which the master has stopped serving. The proxy responds by shutting down its output.
+    /// The serialized session of a client that the master has stopped serving, as in a switchover. The proxy
+    /// responds by half-closing its connection to that master.
     STATE('S'),
     /// Client requests that the master has not executed.
     REQUESTS('Q'),
-    /// Completes the handoff. Has no payload.
+    /// Marks that the master has returned the client's session and all its unexecuted requests to the proxy. Has no
+    /// payload.
     END('E');
 
     private static final int HEAD_BYTES = 5;
@@ -107,7 +109,7 @@ enum ProxyFrame {
             missing = head.readInt();
             head.clear();
             if (missing < 0) {
-                throw new RespProtocolException("frame: wanted a length from 0 up, got " + missing);
+                throw new RespProtocolException("frame: wanted a non-negative length, got " + missing);
             }
             return true;
         }

@@ -52,12 +52,14 @@ final class QueryBuffer {
         return pendingLength;
     }
 
-    /// [#length] plus the bytes received into off-heap arguments.
+    /// The total buffered input: [#length] plus the bytes of large arguments, which are received directly into
+    /// off-heap memory.
     int receivedBytes() {
         return (int) Math.min(Integer.MAX_VALUE, pendingLength + parser.offHeapBytes() - parser.unfilledOffHeapBytes());
     }
 
-    /// Moves leading input bytes into the off-heap argument that is being received.
+    /// Moves input into the off-heap buffer of the large argument that is being received, bypassing the query
+    /// buffer.
     ///
     /// @return the number of bytes moved
     int divert(ByteBuf bytes, byte[] scratch) {
@@ -68,7 +70,8 @@ final class QueryBuffer {
         return taken;
     }
 
-    /// All input as the client sent it, for the next master; null if a part was discarded for lack of memory.
+    /// Rebuilds the unexecuted input as the client sent it, so that a switchover can pass it to the next master.
+    /// Returns null if a part was discarded for lack of memory.
     @Nullable
     ByteBuf asReceived() {
         CompositeByteBuf all = Unpooled.compositeBuffer(Integer.MAX_VALUE);

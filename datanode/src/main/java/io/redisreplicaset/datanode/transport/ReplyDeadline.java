@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.transport;
 
-/// Decides when a heartbeat connection without replies is given up. Only time in which this process ran counts: after a
-/// pause of its own, the replies may still be waiting in the socket. Pure; times are of the monotonic clock.
+/// Decides when to close a heartbeat connection that gets no replies. Time during which this process was paused does
+/// not count, because the replies may be waiting unread in the socket. Pure; all times are monotonic.
 final class ReplyDeadline {
     private final long timeoutNanos;
     private final long periodNanos;

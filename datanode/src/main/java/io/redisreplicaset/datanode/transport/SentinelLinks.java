@@ -85,8 +85,8 @@ public final class SentinelLinks {
         private final long connection;
         private @Nullable ChannelHandlerContext context;
 
-        /// Closed with the session even while still connecting, because hello messages can start and abandon any number
-        /// of connections.
+        /// The socket, kept so that it can be closed even while still connecting. Forged Sentinel hello
+        /// messages could otherwise pile up any number of abandoned connection attempts.
         private @Nullable Channel channel;
 
         Session(long connection) {

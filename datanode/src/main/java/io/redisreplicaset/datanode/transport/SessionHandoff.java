@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// master.
 final class SessionHandoff {
     private enum Origin {
-        /// The client connected to this node's own port, and is never handed off.
+        /// The client connected to this specific node through `port`, so a switchover does not move it to the
+        /// next master.
         OWN_PORT,
-        /// The client came through this node's master port, so this node proxies it to the next master.
+        /// The client connected to this node's `replicaset-master-port`, so after a switchover this node
+        /// proxies it to the next master.
         MASTER_PORT,
         /// The client is proxied by another node. It is returned to that node, which proxies it to the next master.
         OTHER_NODE
@@ -38,13 +40,13 @@ final class SessionHandoff {
         return carriage;
     }
 
-    /// Stores the session state that a proxying node sent with an accepted `REPLICASET CARRY`.
+    /// Stores the serialized session of a client that another node is about to proxy here with `REPLICASET CARRY`.
     void acceptState(byte[] state) {
         arriving = state;
     }
 
-    /// Completes a `REPLICASET CARRY` once its reply is written. All later output is framed and meant for the proxied
-    /// client.
+    /// Turns the connection into a proxied client's session, once the reply to the proxy node's `REPLICASET CARRY`
+    /// is written. All later output is framed and meant for that client.
     void endOfBurst(@Nullable ChannelHandlerContext ctx, Client client) {
         byte[] state = arriving;
         if (state == null || ctx == null || !ctx.channel().isActive()) {

@@ -23,8 +23,8 @@ final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
         this.bytes = bytes;
     }
 
-    /// Requests another read from the same connection, because the last one completed no request. Otherwise every
-    /// connection could hold a partial large request on the heap.
+    /// Asks Netty to read the same connection again, because the last read completed no request. Finishing one
+    /// large request at a time avoids holding a partial one on the heap for every connection.
     void readOn() {
         readsOn = true;
     }
@@ -57,7 +57,8 @@ final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
 
             @Override
             public ByteBuf allocate(ByteBufAllocator allocator) {
-                // A channel keeps this handle when it moves to another loop.
+                // Allocate a private buffer on the standby thread. A channel that moves there keeps this allocator, but
+                // the shared buffer belongs to its original event loop.
                 return StandbyLoop.isCurrentThread()
                         ? allocator.directBuffer(StandbyLoop.READ_BYTES, StandbyLoop.READ_BYTES)
                         : next(allocator);

@@ -16,7 +16,8 @@ import jdk.net.ExtendedSocketOptions;
 final class SocketOptions {
     private static final int KEEPALIVE_PROBES = 3;
 
-    /// Linux refuses a longer idle time, and that error would close every new connection.
+    /// The largest TCP_KEEPIDLE that Linux accepts. A larger `tcp-keepalive` is capped, because the error would
+    /// close every new connection.
     private static final int MAX_KEEPALIVE_SECONDS = 32_767;
 
     /// The TCP keepalive idle time of a proxy connection between two data nodes.
@@ -28,9 +29,9 @@ final class SocketOptions {
         tune(channel, (int) Math.min(MAX_KEEPALIVE_SECONDS, settings.whole(Directives.TCP_KEEPALIVE_SECONDS)));
     }
 
-    /// For a connection that relays a client to the master. A blocked or subscribed client sends nothing, and its
-    /// own keepalive reaches only this node, so only these probes notice that the master's machine is gone or has
-    /// rebooted.
+    /// Sets a short TCP keepalive on a connection that proxies a client to the master. A blocked or subscribed
+    /// client sends nothing, and its own keepalive reaches only this node, so only these probes detect that the
+    /// master's machine is gone or has rebooted.
     static void tuneRelay(Channel channel) {
         tune(channel, RELAY_KEEPALIVE_SECONDS);
     }

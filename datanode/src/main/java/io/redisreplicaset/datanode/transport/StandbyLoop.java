@@ -43,13 +43,15 @@ import org.jspecify.annotations.Nullable;
 final class StandbyLoop {
     static final int READ_BYTES = 4096;
 
-    /// Accepting pauses while this many connections wait for a loop.
+    /// Accepting pauses while this many accepted connections are not yet registered with an event loop.
     private static final int MAX_ARRIVALS = 256;
 
-    /// Limits connections without a session. At the limit, the oldest unauthenticated one is closed.
+    /// Limits the connections that were accepted while the main thread is busy and still wait for it. At the limit,
+    /// the oldest unauthenticated one is closed.
     private static final int MAX_NEWCOMERS = 1024;
 
-    /// A new connection is not evicted before this age, so a burst of connections survives a short delay.
+    /// The minimum age at which a connection waiting for the main thread may be closed to admit a new one. A burst
+    /// of connections thus survives a short delay.
     private static final long MIN_STAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long TICK_MILLIS = 50;
@@ -69,7 +71,7 @@ final class StandbyLoop {
         final long cameNanos;
         boolean isLoggedIn;
 
-        /// Null during the TLS handshake.
+        /// Continues setting up this connection once the main thread is free. Null during the TLS handshake.
         @Nullable
         Runnable resume;
 
@@ -95,7 +97,7 @@ final class StandbyLoop {
     private boolean wasBusy;
     private long nextPushNanos;
 
-    /// Called on the main thread.
+    /// Starts the thread that answers the operator and peers while the main thread is busy. Called on the main thread.
     StandbyLoop(MainEventLoop mainLoop, BusyResponder responder, Supplier<ClientSession> sessions) {
         this.mainLoop = mainLoop;
         this.responder = responder;
@@ -105,7 +107,7 @@ final class StandbyLoop {
         Future<?> _ = loop.scheduleWithFixedDelay(this::tickOrFail, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Any thread may call it.
+    /// Whether the caller runs on this event loop's thread. Thread-safe.
     static boolean isCurrentThread() {
         return Thread.currentThread() instanceof StandbyThread;
     }
@@ -122,12 +124,12 @@ final class StandbyLoop {
         return responder;
     }
 
-    /// Any thread may call it.
+    /// Creates the client session for a new connection. Thread-safe.
     ClientSession newSession() {
         return sessions.get();
     }
 
-    /// Any thread may call it.
+    /// Creates a buffer for input that waits for the main thread. All such buffers share one memory limit. Thread-safe.
     HeldInput newInput() {
         return new HeldInput(heldBytes);
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements HandshakeQueue.PendingHandshake {
     private static final byte HANDSHAKE_RECORD = 22;
 
-    /// A record begins with its type, a version of two bytes, and a length of two bytes (RFC 8446, 5.1).
+    /// The size of a TLS record header: one byte of type, two of version and two of length (RFC 8446, 5.1).
     private static final int HEADER_BYTES = 5;
 
     private static final int MAX_RECORD_BYTES = 16_384;
@@ -177,7 +177,7 @@ final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements 
         ChannelHandlerContext ctx = Objects.requireNonNull(context);
         ctx.executor().execute(() -> {
             if (state == State.SILENT && plain == Plain.SERVED) {
-                enter(ctx); // probably an idle pooled connection
+                enter(ctx); // serve it as plaintext: probably an idle pooled connection
             } else if (state != State.OVER) {
                 reject(ctx, why);
             }
@@ -231,7 +231,8 @@ final class TlsDetectionHandler extends ChannelInboundHandlerAdapter implements 
         }
     }
 
-    /// Not propagated, because the session never saw the channel become active.
+    /// Swallows the close event. The client session is activated only after TLS detection, so it does not know this
+    /// connection.
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {}
 

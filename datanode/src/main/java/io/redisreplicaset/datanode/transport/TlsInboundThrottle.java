@@ -23,8 +23,8 @@ final class TlsInboundThrottle extends ChannelDuplexHandler {
     /// Limits unsent TLS protocol records, at several times the number that a handshake needs.
     private static final int MAX_OWN_RECORDS = 64;
 
-    /// Deliberately underestimates a TLS record's payload, so that application records are never counted as protocol
-    /// records.
+    /// The assumed payload of a TLS record, for estimating how many records a write produces. Deliberately low, so
+    /// that application data never counts against the limit on unsent protocol records.
     private static final int BYTES_PER_RECORD = 4096;
 
     private final ThreadPoolExecutor threads;
@@ -61,7 +61,8 @@ final class TlsInboundThrottle extends ChannelDuplexHandler {
         }
         Runnable task = () -> {
             step.run();
-            // Queued after the handshake continuation that the task has just submitted to the event loop.
+            // Report completion on the event loop. This runs after SslHandler's own continuation, which `step` has just
+            // queued there.
             ctx.executor().execute(() -> computed(ctx));
         };
         lastStep = task;
@@ -113,7 +114,7 @@ final class TlsInboundThrottle extends ChannelDuplexHandler {
     @Override
     public void flush(ChannelHandlerContext ctx) {
         if (isSessionFlushing && !isComputing()) {
-            // All session output has now been encrypted into records.
+            // The flush has encrypted all application output, so further records come from the TLS protocol itself.
             sessionRecords = 0;
         }
         isSessionFlushing = false;
@@ -134,7 +135,7 @@ final class TlsInboundThrottle extends ChannelDuplexHandler {
         ChannelFuture _ = ctx.write(record, sent);
         if (unsentOwnRecords > MAX_OWN_RECORDS) {
             ctx.fireExceptionCaught(
-                    new SSLException("more than " + MAX_OWN_RECORDS + " answers of TLS itself wait for the peer"));
+                    new SSLException("more than " + MAX_OWN_RECORDS + " TLS protocol records are queued because the peer is not reading"));
         }
     }
 

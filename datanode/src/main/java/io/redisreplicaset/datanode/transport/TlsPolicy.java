@@ -38,7 +38,7 @@ public final class TlsPolicy {
     }
 
     Handshakes handshakes() {
-        return Objects.requireNonNull(handshakes, "TLS is wanted, and has not begun");
+        return Objects.requireNonNull(handshakes, "TLS is required but not initialized");
     }
 
     /// Adds TLS to an outgoing channel before it connects, if `replicaset-tls` or the given directive requires it.

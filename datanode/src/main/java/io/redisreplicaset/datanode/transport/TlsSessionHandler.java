@@ -102,7 +102,8 @@ final class TlsSessionHandler extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         open(ctx);
-        // Deliver nothing once closing has begun, because an earlier record may have been dropped.
+        // Drop input once closing has begun. An earlier TLS record may have been discarded, and the session must not
+        // parse a stream with a gap.
         if (isOpen && !isClosing) {
             handshakes.deliver(ctx, (ByteBuf) message, autoRead);
         } else {
@@ -158,9 +159,9 @@ final class TlsSessionHandler extends ChannelDuplexHandler {
             return;
         }
         isOver = true;
-        // Netty's text may quote the bytes, and those may be a password.
+        // Replace Netty's message for non-TLS input: it may quote the received bytes, which may contain a password.
         Throwable told =
-                cause instanceof NotSslRecordException ? new SSLException("the peer does not speak it") : cause;
+                cause instanceof NotSslRecordException ? new SSLException("the peer sent data that is not TLS") : cause;
         if (told instanceof SSLException || !(told instanceof IOException)) {
             handshakes.failed(ctx.channel(), PlainReason.of(told).replaceFirst("^TLS: ", ""));
         }

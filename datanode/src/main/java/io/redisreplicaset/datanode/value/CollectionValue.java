@@ -9,7 +9,8 @@ import io.redisreplicaset.datanode.structure.Listpack;
 /// Small collections use a compact encoding such as a listpack. They convert to a hash table or tree as they grow, and
 /// never back. [Holder] updates the key's record when the value moves.
 public abstract sealed class CollectionValue permits HashValue, ListValue, SetValue, SortedSetValue, StreamValue {
-    /// Notified when a value's encoding or root reference changes, to update its key's record.
+    /// Notified when a value changes its encoding or moves in off-heap memory, so that its keyspace entry can be
+    /// updated.
     @FunctionalInterface
     public interface Holder {
         /// The no-op callback for a value that is not yet stored under a key.
@@ -23,7 +24,8 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
 
     private static final int ELEMENT_BYTES = 64;
 
-    /// The buckets or leaves defragmented or freed per step, which takes about 10 microseconds.
+    /// The number of hash buckets or tree leaves to defragment or free per incremental step. A step takes about 10
+    /// microseconds.
     static final int STEP_SIZE = 32;
 
     final ValueParts parts;
@@ -40,7 +42,7 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
         this.holder = holder;
     }
 
-    /// Creates a view of the collection with the encoding and root reference from a key's record.
+    /// Creates a view of an off-heap collection, from the encoding and memory reference stored with its key.
     public static CollectionValue of(ValueParts parts, Encoding encoding, int root, Holder holder) {
         return switch (encoding) {
             case SHORT_LIST, LIST -> new ListValue(parts, encoding, root, holder);
@@ -67,7 +69,8 @@ public abstract sealed class CollectionValue permits HashValue, ListValue, SetVa
         return encoding;
     }
 
-    /// The reference of the value's root allocation.
+    /// The off-heap reference that is stored with the key: to the value's listpack or intset, or to the header of a
+    /// larger structure.
     public final int root() {
         return root;
     }

@@ -8,7 +8,7 @@ public final class ConsumerGroup extends GroupReader {
     /// The memory of a pending entry: its record, plus a tree entry in both the group's and the consumer's PEL.
     private static final int BYTES_PER_PENDING_ENTRY = 48 + 2 * OptionalTree.BYTES_PER_ENTRY;
 
-    /// Extra memory reserved for tree node splits and a new consumer.
+    /// The extra bytes reserved when adding pending entries, to cover B+ tree node splits and a new consumer.
     private static final int BYTES_AHEAD = 8192;
 
     private final Memory memory;

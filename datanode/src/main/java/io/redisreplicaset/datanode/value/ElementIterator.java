@@ -12,7 +12,9 @@ import io.redisreplicaset.datanode.text.DecimalText;
 public abstract class ElementIterator {
     private ElementIterator() {}
 
-    /// @param root the value's root reference from its key's record
+    /// Creates the iterator for a collection of the given encoding.
+    ///
+    /// @param root the value's off-heap reference, as stored with its key
     public static ElementIterator of(DataReader data, Encoding encoding, int root) {
         return switch (encoding) {
             case SHORT_LIST, SHORT_SET -> new ListpackElements(data, root, 1);
@@ -43,7 +45,7 @@ public abstract class ElementIterator {
     /// A zero-copy view of [#element].
     public abstract StoredBytes storedElement();
 
-    /// The value of a field.
+    /// The value of the current hash field.
     public final byte[] value() {
         return storedValue().bytes();
     }
@@ -58,7 +60,7 @@ public abstract class ElementIterator {
         return HashValue.NO_TTL;
     }
 
-    /// The score of a member.
+    /// The score of the current sorted set member.
     public double score() {
         throw new IllegalStateException("only a sorted set has scores");
     }

@@ -23,7 +23,8 @@ final class ElementRecord implements KeyLayout {
 
     private ElementRecord() {}
 
-    /// Makes a record whose element and value the caller fills in.
+    /// Allocates off-heap storage for one collection element and its value, without a TTL. The caller writes their
+    /// bytes.
     static int make(Memory memory, int elementLength, int valueLength) {
         return make(memory, elementLength, valueLength, HashValue.NO_TTL);
     }
@@ -47,7 +48,7 @@ final class ElementRecord implements KeyLayout {
         return record;
     }
 
-    /// Copies a record with a different expiry time.
+    /// Copies a hash field and its value into a new allocation with a different expiry time.
     static int copy(Memory memory, int record, long time) {
         long at = memory.at(record);
         int elementLength = LAYOUT.keyLength(memory, at);

@@ -28,7 +28,7 @@ final class ElementTable {
         return table.size();
     }
 
-    /// Returns the element's record, or 0 if it is absent.
+    /// Returns the off-heap reference of the element, or 0 if it is absent.
     int find(byte[] element, int offset, int length) {
         long slot = table.find(table.hash(element, offset, length), element, offset, length);
         return slot == 0 ? 0 : table.record(slot);

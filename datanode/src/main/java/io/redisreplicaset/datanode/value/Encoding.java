@@ -9,7 +9,7 @@ public enum Encoding {
     INT(0, "string", "int"),
     /// A string of up to [#MAX_EMBEDDED_BYTES] that has not been edited in place.
     EMBSTR(1, "string", "embstr"),
-    /// Longer strings, and all that were edited in place.
+    /// A string that is too long for `embstr`, or was edited in place, as by APPEND.
     RAW(2, "string", "raw"),
     /// A list in a single listpack.
     SHORT_LIST(3, "list", "quicklist"),
@@ -50,7 +50,9 @@ public enum Encoding {
         return length > MAX_EMBEDDED_BYTES ? RAW : EMBSTR;
     }
 
-    /// @param code the value stored in a key's record
+    /// Returns the encoding for a numeric code.
+    ///
+    /// @param code the 4-bit value stored with each key
     public static Encoding of(int code) {
         return ALL[code];
     }

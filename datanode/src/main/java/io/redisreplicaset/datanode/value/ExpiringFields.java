@@ -47,7 +47,7 @@ final class ExpiringFields {
         return data.getInt(data.at(root) + FIELDS);
     }
 
-    /// The hash's slot in its database's index of hashes with field TTLs.
+    /// Returns this hash's position in its database's array of hashes with field TTLs, which active expiry samples.
     static int indexSlot(Memory memory, int root) {
         return memory.getInt(memory.at(root));
     }
@@ -238,7 +238,8 @@ final class ExpiringFields {
         }
     }
 
-    /// Replaces a field's record, and updates the expiry tree.
+    /// Replaces a hash field's allocation with a new one, both in the hash table and in the tree that sorts fields
+    /// by expiry.
     private void replace(ElementTable table, OptionalTree tree, int present, int record) {
         long before = timeOf(present);
         if (before != HashValue.NO_TTL) {
@@ -379,7 +380,9 @@ final class ExpiringFields {
 
     // ------------------------------------------------------------------ copying and memory
 
-    /// @return the root of a copy of this listpack hash, not yet stored under a key
+    /// Copies this listpack-encoded hash.
+    ///
+    /// @return the off-heap reference of the copy, which is not yet stored under a key
     int copyListpack() {
         return makeRoot(memory, listpack().copy().reference());
     }

@@ -4,13 +4,14 @@ import io.redisreplicaset.datanode.memory.Memory;
 
 /// Incrementally defragments a consumer group: first its pending entries, then each consumer.
 final class GroupCompaction {
-    /// The cursor's high 32 bits are the 1-based consumer index, and its low bits the position within that consumer.
+    /// The defragmentation cursor holds the 1-based consumer index in its high 32 bits, and the position in that
+    /// consumer's pending entries in its low bits.
     private static final int CONSUMER_SHIFT = 32;
 
     private static final long MAX_CONSUMERS = 0xFFFF;
 
-    /// A consumer with more pending entries than this is not moved, because each entry's back reference would need
-    /// updating.
+    /// Defragmentation does not move a consumer with more pending entries than this, because each of them points to
+    /// the consumer and would need updating.
     private static final int MAX_BACK_REFERENCES = 1024;
 
     private final Memory memory;

@@ -16,8 +16,8 @@ public final class ListValue extends CollectionValue {
     /// The maximum listpack overhead per element, in bytes.
     private static final int ELEMENT_OVERHEAD = 11;
 
-    /// From this many listpacks on, a new head or tail listpack is preallocated at full size, which is at most 1/16 of
-    /// the list.
+    /// Once a list has about this many listpacks, a new head or tail listpack is preallocated at full size. The
+    /// unused space is then at most 1/16 of the list.
     private static final int LONG_LIST_LISTPACKS = 16;
 
     /// Receives list elements.
@@ -122,7 +122,8 @@ public final class ListValue extends CollectionValue {
         Listpack full = listpack(cursor);
         full.fit();
         updateEntry(cursor, full);
-        // A single-element listpack can have any size, so it does not predict the next one's.
+        // Preallocate at the full neighbor's size only in a long list, and not if that neighbor holds a single element,
+        // which can be arbitrarily large.
         boolean takesRoomAhead = full.size() > 1 && size() >= (long) LONG_LIST_LISTPACKS * full.size();
         int roomBytes = takesRoomAhead ? full.length() : 0;
         if (end == TreeEnd.FIRST) {

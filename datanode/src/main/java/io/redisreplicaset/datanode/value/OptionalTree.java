@@ -9,7 +9,8 @@ import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A tree referenced from a record, which is allocated only while it has entries.
+/// An off-heap B+ tree that is allocated only while it has entries, such as a consumer's pending entries list. Its
+/// owner stores the tree's reference, or 0.
 final class OptionalTree {
     /// The tree's average memory per entry: a number and a reference, allowing for partly filled leaves.
     static final int BYTES_PER_ENTRY = 16;
@@ -22,7 +23,8 @@ final class OptionalTree {
     /// The address that stores the tree's reference. That reference is 0 while the tree is empty.
     private final long slot;
 
-    /// Created lazily, because the most common lookups need no view object.
+    /// The heap object for accessing the off-heap tree. Created lazily, because the most common lookups read the
+    /// memory directly.
     private @Nullable CountedBTree tree;
 
     OptionalTree(Memory memory, long slot) {
@@ -88,10 +90,10 @@ final class OptionalTree {
         return Objects.requireNonNull(tree()).at(position).record();
     }
 
-    /// Relocates the record that the predicate locates, and updates this tree. The caller must update other references
-    /// to it.
+    /// Moves an entry's data to a new allocation, for defragmentation, and updates this tree. `order` locates the
+    /// entry. The caller must update any other references to it.
     ///
-    /// @return the record's new reference
+    /// @return the new reference
     int move(SeekPredicate order, int record) {
         TreeCursor cursor = Objects.requireNonNull(cursor(order));
         long number = cursor.number();

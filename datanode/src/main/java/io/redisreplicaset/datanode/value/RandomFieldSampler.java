@@ -14,7 +14,8 @@ final class RandomFieldSampler {
     private final IntPredicate isLive;
     private final RandomGenerator random;
 
-    /// The records of all unexpired fields; empty until the fallback scan has run.
+    /// The off-heap references of all unexpired fields. Empty until random sampling has hit so many expired fields
+    /// that the hash is scanned.
     private int[] liveRecords = {};
 
     RandomFieldSampler(ElementTable table, IntPredicate isLive, RandomGenerator random) {

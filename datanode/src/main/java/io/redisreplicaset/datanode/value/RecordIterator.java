@@ -38,7 +38,7 @@ final class RecordIterator<T> implements Iterator<T> {
         return view;
     }
 
-    /// How many records a tree has.
+    /// The number of entries in an off-heap tree. A reference of 0 means an empty tree.
     static long size(DataReader data, int tree) {
         return tree == 0 ? 0 : CountedBTree.iterator(data, tree).size();
     }

@@ -7,7 +7,8 @@ import java.util.random.RandomGenerator;
 
 /// A Redis set. A small one is an intset if all members are integers, and otherwise a listpack.
 public final class SetValue extends CollectionValue {
-    /// Within these limits, a listpack is smaller than a hash table and just as fast.
+    /// The maximum member count and member size of a listpack-encoded set. Up to these, a listpack is smaller than
+    /// a hash table and just as fast.
     private static final int MAX_PACKED = 128;
 
     private static final int MAX_PACKED_BYTES = 64;

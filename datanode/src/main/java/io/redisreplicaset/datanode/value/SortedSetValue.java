@@ -82,7 +82,8 @@ public final class SortedSetValue extends CollectionValue {
         memory.putLong(at, Double.doubleToRawLongBits(score));
     }
 
-    /// Returns the predicate that locates a record in the tree. The record's score must already be set.
+    /// Returns the predicate that locates a member in the tree sorted by score. The member's score must already be
+    /// stored.
     private SeekPredicate orderOf(int record) {
         return ElementRecord.orderOf(memory, record, order(scoreOf(record)));
     }

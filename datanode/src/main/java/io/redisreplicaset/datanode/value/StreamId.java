@@ -46,7 +46,8 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
         return sequence == 0 ? new StreamId(millis - 1, -1) : new StreamId(millis, sequence - 1);
     }
 
-    /// Returns a predicate that seeks to just before this id, in a tree of records that start with an id.
+    /// Returns a B+ tree search predicate for the position just before this id. The tree's entries must start with
+    /// a stream id.
     SeekPredicate seekBefore(DataReader data) {
         return (time, record) -> compare(data, time, record) < 0;
     }

@@ -103,7 +103,7 @@ public final class StreamNode {
 
     private int endingWith(int countAt) {
         int at = countAt;
-        long elements = reader.number(countAt); // 0 in front of the first entry
+        long elements = reader.number(countAt); // 0 if no entry precedes: the end of the node's header
         for (long i = 0; i < elements; i++) {
             at = reader.previous(at);
         }

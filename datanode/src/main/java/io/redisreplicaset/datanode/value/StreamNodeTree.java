@@ -201,7 +201,8 @@ final class StreamNodeTree {
         Listpack packed = packed(record);
         StreamNode node = new StreamNode(StreamId.read(memory, memory.at(record)), packed);
         long gone = 0;
-        // The flags always encode as one byte, so changing them keeps all offsets valid.
+        // Mark trimmed entries as deleted in place. An entry's flags always encode as one byte, so listpack offsets
+        // stay valid during the loop.
         int entry = node.first();
         while (entry != 0 && !how.keeps(node.id(entry), length - gone)) {
             if (!node.isDeleted(entry)) {

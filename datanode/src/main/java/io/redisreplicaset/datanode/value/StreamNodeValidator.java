@@ -48,7 +48,8 @@ final class StreamNodeValidator {
         long flags = number();
         StreamId id = new StreamId(base.millis() + number(), base.sequence() + number());
         boolean isDeleted = (flags & StreamNode.DELETED) != 0;
-        // Check deleted entries too, because trimming uses their ids. After XSETID, lower ids may follow a deleted one.
+        // Each id must exceed the last non-deleted one. This applies to deleted entries too, because trimming uses
+        // their ids. They set no lower bound themselves: after XSETID, lower ids may follow them.
         isValid &= !hasEntry || id.isAfter(last);
         if (!isDeleted) {
             isValid &= !id.isBefore(base);
@@ -65,7 +66,8 @@ final class StreamNodeValidator {
         return isDeleted;
     }
 
-    /// The next element, which has to be a number.
+    /// Reads the next listpack element as an integer. If it is missing or a string, marks the stream node invalid
+    /// and returns 0.
     private long number() {
         isValid = isValid && at != 0 && reader.isNumber(at);
         if (!isValid) {

@@ -67,7 +67,7 @@ public class StreamReader {
         return new RecordIterator<>(data, data.getInt(at + GROUPS), group -> new GroupReader(data, group));
     }
 
-    /// All entries.
+    /// Iterates over all entries of the stream, in id order.
     public StreamEntries entries() {
         RecordIterator<Integer> nodes = new RecordIterator<>(data, data.getInt(at), row -> row);
         return new StreamEntries(data, () -> nodes.hasNext() ? nodes.next() : 0, StreamId.FIRST, StreamId.LAST, false);

@@ -18,7 +18,7 @@ public final class StreamRestorer {
     private @Nullable ConsumerGroup group;
     private @Nullable ConsumerReader consumer;
 
-    /// Pending entries of the group whose consumer is not known yet.
+    /// The number of the current group's pending entries that the RDB has not yet assigned to a consumer.
     private long orphans;
 
     public StreamRestorer(ValueParts parts) {

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A Redis stream: entries in id order, and consumer groups. Unlike other types, its key remains when it is empty.
 public final class StreamValue extends CollectionValue {
-    /// The defragmentation cursor's bits from this one up are 0 for the stream nodes, then the 1-based consumer group
-    /// index.
+    /// The defragmentation cursor's bits from this one up select the part being processed: 0 for the stream's
+    /// entries, otherwise the 1-based index of a consumer group.
     private static final int GROUP_SHIFT = 48;
 
     private static final long MAX_GROUPS = 0x7FFF;

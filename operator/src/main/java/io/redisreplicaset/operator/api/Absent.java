@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class Absent {
     private Absent() {}
 
-    /// Preserves the user's key order; the order of `Map.copyOf` varies between runs.
+    /// Returns an unmodifiable copy, or an empty map for null. Keeps the user's key order, which `Map.copyOf` would
+    /// shuffle between runs.
     static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
         return map == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(map));
     }
@@ -24,7 +25,8 @@ final class Absent {
         return text.length() <= maxChars ? text : text.substring(0, maxChars - 1) + "…";
     }
 
-    /// Drops null elements, which result from enum values of a newer release.
+    /// Returns a copy without null elements, or an empty list for null. Enum values that only a newer release knows
+    /// are deserialized as null.
     static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list.stream().filter(Objects::nonNull).toList();
     }

@@ -14,13 +14,14 @@ import java.util.Optional;
 /// It is JSON text, so that the CRD does not repeat the spec's schema and apply its rules to the status.
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AcceptedSpecStatus(
-        @JsonPropertyDescription("The generation of that spec.") @Required
+        @JsonPropertyDescription("The metadata.generation of the last valid spec.") @Required
         long generation,
 
         @JsonPropertyDescription("The spec, as JSON.") @Required @Size(max = MAX_CHARS)
         String json) {
 
-    /// etcd limits an object to 1.5 MiB, and the resource contains its spec up to three times.
+    /// The size limit of the spec's copy in the status. etcd limits an object to 1.5 MiB, and the resource can hold
+    /// its spec three times: in `spec`, here, and in kubectl's last-applied annotation.
     static final int MAX_CHARS = 262_144;
 
     /// Sorted keys give every operator process the same JSON, so an unchanged spec causes no status update.
@@ -28,18 +29,19 @@ public record AcceptedSpecStatus(
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
 
-    /// The set's present spec; empty if it is too large to store.
+    /// Serializes the resource's current spec for `status.acceptedSpec`. Returns empty if it is too large to store.
     public static Optional<AcceptedSpecStatus> of(RedisReplicaSet set) {
         try {
             return Optional.of(JSON.writeValueAsString(set.getSpec()))
                     .filter(json -> json.length() <= MAX_CHARS)
                     .map(json -> new AcceptedSpecStatus(set.getMetadata().getGeneration(), json));
         } catch (JsonProcessingException failed) {
-            throw new IllegalStateException("a valid spec can be written as JSON", failed);
+            throw new IllegalStateException("can't serialize the spec as JSON", failed);
         }
     }
 
-    /// The set with this spec and generation; empty if this release cannot read the spec or rejects it.
+    /// Returns a copy of the resource with the stored last valid spec and its generation; empty if this release
+    /// cannot read that spec or rejects it.
     public Optional<RedisReplicaSet> applyTo(RedisReplicaSet set) {
         try {
             return Optional.of(set.withSpec(JSON.readValue(json, RedisReplicaSetSpec.class), generation))

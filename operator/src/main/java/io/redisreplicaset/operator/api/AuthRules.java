@@ -52,13 +52,13 @@ final class AuthRules {
         if (!fits(user.name(), Bounds.USER_NAME_CHARS, AuthSpec.User.NAME_REGEX)) {
             problem(field + ".name", "1 to " + Bounds.USER_NAME_CHARS + " letters, digits and _.@-", user.name());
         } else if (Set.of("default", "replicaset").contains(user.name())) {
-            problem(field + ".name", "a name that the operator does not own", user.name());
+            problem(field + ".name", "a name that is not reserved for the operator", user.name());
         } else if (!names.add(user.name())) {
             problem(field, "each name once", user.name() + " again");
         }
         aclRules(field + ".rules", user.rules());
         if (user.secretRef() == null) {
-            problem(field + ".secretRef", "the Secret of the password", "nothing");
+            problem(field + ".secretRef", "a Secret with the password", "nothing");
         } else {
             secret(field + ".secretRef", user.secretRef());
         }
@@ -67,7 +67,7 @@ final class AuthRules {
     private void aclRules(String field, @Nullable String rules) {
         if (!fits(rules, Bounds.USER_RULES_CHARS, AuthSpec.User.RULES_REGEX)) {
             // Do not echo the ACL rules in the error, because they may contain a password.
-            problem(field, "rules about keys, channels and commands, one blank apart", "other words");
+            problem(field, "ACL rules for keys, channels and commands, separated by single spaces", "an invalid value (hidden, since it may contain a password)");
         }
     }
 

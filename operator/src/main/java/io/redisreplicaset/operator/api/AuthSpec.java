@@ -13,18 +13,16 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.auth`.
+/// `spec.auth`: the client password, its rotation, and ACL users.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuthSpec(
         @JsonPropertyDescription(
-                "A Secret of the same namespace that holds the password. Default: the operator makes one, <set>-auth."
-                        + " The reference cannot be changed once the set has started; to change the password in the Secret rotates it.")
+                "A Secret in the same namespace that holds the password. Default: the operator " + "creates <set>-auth. The reference cannot be changed once the set has started. To" + " rotate the password, change it in the Secret.")
         @Nullable
         SecretRef secretRef,
 
         @JsonPropertyDescription(
-                "How long a replaced password of an application still logs in, from when all nodes take the new"
-                        + " one. Default: 3600.")
+                "How long an application's old password stays valid after all data nodes accept " + "the new one. Default: 3600.")
         @Min(0)
         @Max(Bounds.MAX_ROTATION_GRACE_SECONDS)
         @Nullable
@@ -55,17 +53,17 @@ public record AuthSpec(
         return Duration.ofSeconds(rotationGraceSeconds == null ? USUAL_GRACE_SECONDS : rotationGraceSeconds);
     }
 
-    /// `spec.auth.defaultUser`.
+    /// `spec.auth.defaultUser`: the ACL rules of the user `default`, and whether it needs a password.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record DefaultUser(
-            @JsonPropertyDescription("Keys, channels and commands as ACL SETUSER takes them, for example"
+            @JsonPropertyDescription("Rules for keys, channels and commands in ACL SETUSER syntax, for example"
                     + " `~* &* +@all -@admin`. No passwords. Default: `~* &* +@all`.")
             @Size(min = 1, max = Bounds.USER_RULES_CHARS)
             @Pattern(User.RULES_REGEX)
             @Nullable
             String rules,
 
-            @JsonPropertyDescription("When true every client that can reach the set is the user `default`, without a"
+            @JsonPropertyDescription("If true, every client that can reach the set is logged in as the user `default`," + " without a"
                     + " password. All other users still need theirs. Default: false.")
             @Nullable
             Boolean passwordless) {}
@@ -83,14 +81,14 @@ public record AuthSpec(
             String name,
 
             @JsonPropertyDescription(
-                    "Keys, channels and commands as ACL SETUSER takes them, for example `~cart:* +@read`."
+                    "Rules for keys, channels and commands in ACL SETUSER syntax, for example " + "`~cart:* +@read`."
                             + " No passwords.")
             @Required
             @Size(min = 1, max = Bounds.USER_RULES_CHARS)
             @Pattern(User.RULES_REGEX)
             String rules,
 
-            @JsonPropertyDescription("A Secret of the same namespace that holds the user's password.") @Required
+            @JsonPropertyDescription("A Secret in the same namespace that holds the user's password.") @Required
             SecretRef secretRef) {
         static final String NAME_REGEX = "^[A-Za-z0-9][A-Za-z0-9_.@-]*$";
         private static final String RULE = "([-+~%&(][!-~]*|allkeys|allchannels|allcommands)";

@@ -6,8 +6,8 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.Quantity;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.persistence.autoGrow`.
+/// `spec.persistence.autoGrow`: automatic expansion of PVCs that are filling up.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AutoGrowSpec(
-        @JsonPropertyDescription("The size beyond which no volume grows by itself.") @Required @Nullable
+        @JsonPropertyDescription("The maximum size to which a PVC is expanded automatically.") @Required @Nullable
         Quantity maxSize) {}

@@ -7,29 +7,29 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.bootstrap.fromBackup`.
+/// `spec.bootstrap.fromBackup`: the backup to restore, by resource name or by storage location.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "has(self.name) ? !has(self.store) && !has(self.path) && !has(self.sha256)"
                 + " : has(self.store) && has(self.path)",
         message = "has either name alone, or store and path")
 public record BackupChoice(
-        @JsonPropertyDescription("A RedisReplicaSetBackup of the same namespace. The set waits until it is completed.")
+        @JsonPropertyDescription("A RedisReplicaSetBackup in the same namespace. The set waits until that backup " + "has completed.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Pattern(NameSyntax.OBJECT_REGEX)
         @Nullable
         String name,
 
-        @JsonPropertyDescription("In the place of name, as in another cluster: where the backup is kept.") @Nullable
+        @JsonPropertyDescription("The bucket or PVC that holds the backup. Use it with path instead of name, for " + "example to restore in another cluster.") @Nullable
         BackupStore store,
 
-        @JsonPropertyDescription("Its whole path in that bucket or volume, the prefix included.")
+        @JsonPropertyDescription("The backup's full path in the bucket or PVC, including the prefix.")
         @Size(max = BackupRules.PATH_CHARS)
         @Pattern(BackupRules.PATH_REGEX)
         @Nullable
         String path,
 
-        @JsonPropertyDescription("The checksum that it must have. Default: that in <path>.sha256.")
+        @JsonPropertyDescription("The backup's expected SHA-256 checksum. Default: the value in <path>.sha256.")
         @Size(max = BackupRules.SHA256_CHARS)
         @Pattern(BackupRules.SHA256_REGEX)
         @Nullable

@@ -7,7 +7,8 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
 
-/// The one entry of a backup's `status.conditions`, for `kubectl wait` and its like.
+/// The `Completed` condition, the only entry of a backup's `status.conditions`. It exists for tools such as `kubectl
+/// wait`.
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record BackupCondition(
         @JsonPropertyDescription("Completed: the backup can be restored.") @Required @Size(max = 63)
@@ -15,10 +16,10 @@ public record BackupCondition(
 
         @JsonPropertyDescription("True or False.") @Required ConditionStatus status,
 
-        @JsonPropertyDescription("The phase.") @Required @Size(max = SetCondition.MAX_REASON_CHARS)
+        @JsonPropertyDescription("The backup's phase.") @Required @Size(max = SetCondition.MAX_REASON_CHARS)
         String reason,
 
-        @JsonPropertyDescription("One sentence why, for a person.")
+        @JsonPropertyDescription("A human-readable explanation.")
         @Required
         @Size(max = SetCondition.MAX_MESSAGE_CHARS)
         String message,

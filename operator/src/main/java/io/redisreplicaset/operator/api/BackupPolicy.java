@@ -10,28 +10,27 @@ import io.fabric8.generator.annotation.Size;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.backup`.
+/// `spec.backup`: the destination, schedule and retention of a replica set's backups.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupPolicy(
-        @JsonPropertyDescription("Where the backups of this set go.") @Required
+        @JsonPropertyDescription("The bucket or PVC that stores this set's backups.") @Required
         BackupStore store,
 
-        @JsonPropertyDescription("When a backup is taken: the five fields of cron, in UTC, for example \"0 3 * * *\"."
-                + " The first one is taken at once. Default: only on request.")
+        @JsonPropertyDescription("The backup schedule: a five-field cron expression in UTC, for example \"0 3 * * *\"."
+                + " The first backup starts immediately. Default: on-demand backups only.")
         @Size(max = BackupRules.SCHEDULE_CHARS)
         @Pattern(BackupRules.SCHEDULE_REGEX)
         @Nullable
         String schedule,
 
         @JsonPropertyDescription(
-                "How many good backups of the schedule are kept; older ones are removed from the store."
-                        + " Those made on request are never removed. Default: 7.")
+                "The number of completed scheduled backups to keep; older ones are deleted from " + "the store. On-demand backups are never deleted. Default: 7.")
         @Min(1)
         @Max(BackupRules.MAX_KEEP)
         @Nullable
         Integer keep,
 
-        @JsonPropertyDescription("How long one attempt may take. Default: 3600.")
+        @JsonPropertyDescription("The timeout of one backup attempt. Default: 3600.")
         @Min(BackupRules.MIN_TIMEOUT_SECONDS)
         @Max(BackupRules.MAX_TIMEOUT_SECONDS)
         @Nullable

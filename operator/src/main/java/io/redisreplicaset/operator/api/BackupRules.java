@@ -22,19 +22,19 @@ final class BackupRules {
     static final String PATH_REGEX = "^" + WORD + "(/" + WORD + ")*$";
     static final String SHA256_REGEX = "^[0-9a-f]{64}$";
 
-    /// Disallows credentials in the URL, because they would be visible in a pod's arguments.
+    /// A valid S3 endpoint URL. Credentials are not allowed in it, because they would be visible in a pod's arguments.
     static final String ENDPOINT_REGEX = "^https?://[A-Za-z0-9][-A-Za-z0-9.]*(:[0-9]{1,5})?/?$";
 
     static final String PROXY_REGEX = "^http://[A-Za-z0-9][-A-Za-z0-9.]*:[0-9]{1,5}/?$";
 
-    /// The prefix of the encryption algorithms that take a key.
+    /// The prefix of the S3 server-side encryption algorithms that accept a `kmsKeyId`.
     static final String KMS = "aws:kms";
 
     static final String ENCRYPTION_REGEX = "^(AES256|aws:kms|aws:kms:dsse)$";
     static final String KMS_KEY_REGEX = "^[A-Za-z0-9][-A-Za-z0-9_.:/]*$";
 
-    /// Checks only the cron expression's shape. Invalid values are reported in the `BackedUp` condition instead,
-    /// because a rejected replica set gets no failover, which is too high a price for a wrong hour.
+    /// Checks only that a cron expression has five fields. Invalid values are reported in the `BackedUp` condition
+    /// instead, because a wrong hour should not make the operator reject the whole spec.
     static final String SCHEDULE_REGEX = "^[-0-9A-Za-z*,/]+( +[-0-9A-Za-z*,/]+){4}$";
 
     private final SpecRules rules;
@@ -53,7 +53,7 @@ final class BackupRules {
         }
         choice(spec.bootstrap().fromBackup());
         if (spec.persistence().fromVolumeSnapshot() != null) {
-            rules.problem("spec.bootstrap", "nothing, since the set begins with a VolumeSnapshot", "a backup");
+            rules.problem("spec.bootstrap", "nothing, since the set is restored from a VolumeSnapshot", "a backup");
         }
         if (old != null && old.unreadable().isEmpty() && old.bootstrap() == null) {
             rules.problem("spec.bootstrap", "nothing, since only a new set is restored", "a backup");
@@ -62,7 +62,7 @@ final class BackupRules {
 
     private void policy(BackupPolicy policy) {
         store("spec.backup.store", policy.store());
-        text("spec.backup.schedule", policy.schedule(), SCHEDULE_CHARS, SCHEDULE_REGEX, "the five fields of cron");
+        text("spec.backup.schedule", policy.schedule(), SCHEDULE_CHARS, SCHEDULE_REGEX, "a five-field cron expression");
         new MetadataRules(rules).metadata("spec.backup.jobMetadata", policy.jobMetadata());
         rules.range("spec.backup.keep", policy.kept(), 1, MAX_KEEP);
         int seconds = (int) BackupPolicy.timeout(policy).toSeconds();
@@ -79,7 +79,7 @@ final class BackupRules {
                 ? choice.store() != null && choice.path() != null
                 : choice.store() == null && choice.path() == null && choice.sha256() == null;
         if (!isClear) {
-            rules.problem(field, "either name alone, or store and path", "another mix");
+            rules.problem(field, "either name alone, or store and path", "another combination");
         }
         if (choice.store() != null) {
             store(field + ".store", choice.store());

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(value = "self == oldSelf", message = "a backup cannot be changed: make another one")
 public record BackupSpec(
-        @JsonPropertyDescription("The RedisReplicaSet of the same namespace that is backed up.")
+        @JsonPropertyDescription("The RedisReplicaSet to back up, in the same namespace.")
         @Required
         @Size(max = Bounds.SET_NAME_CHARS)
         @Pattern(SetName.REGEX)
         String setName,
 
-        @JsonPropertyDescription("Where the backup goes. Default: spec.backup.store of the set.") @Nullable
+        @JsonPropertyDescription("The bucket or PVC that stores the backup. Default: spec.backup.store of the set.") @Nullable
         BackupStore store,
 
         @JsonPropertyDescription("Labels and annotations of this backup's Jobs and their pods. They override"

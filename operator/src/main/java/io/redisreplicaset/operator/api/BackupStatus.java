@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupStatus(
-        @JsonPropertyDescription("How far the backup is.")
+        @JsonPropertyDescription("The backup's lifecycle phase.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         BackupPhase phase,
@@ -26,7 +26,7 @@ public record BackupStatus(
         @JsonPropertyDescription("One sentence that explains the phase.") @Size(max = SetCondition.MAX_MESSAGE_CHARS)
         String message,
 
-        @JsonPropertyDescription("Number of attempts that were begun; each has a Job and a file of its own.")
+        @JsonPropertyDescription("Number of attempts started. Each has its own Job and file.")
         int attempts,
 
         @JsonPropertyDescription(
@@ -36,29 +36,29 @@ public record BackupStatus(
         @Nullable
         Instant startedAt,
 
-        @JsonPropertyDescription("UID of the set that it is taken of.") @Size(max = 64) @Nullable
+        @JsonPropertyDescription("UID of the RedisReplicaSet that is backed up.") @Size(max = 64) @Nullable
         String setUid,
 
-        @JsonPropertyDescription("The node that it is taken from.") @Size(max = 63) @Nullable
+        @JsonPropertyDescription("The data node that the backup is taken from.") @Size(max = 63) @Nullable
         String node,
 
-        @JsonPropertyDescription("Where it is kept.") @Nullable
+        @JsonPropertyDescription("The bucket or PVC that stores the backup.") @Nullable
         BackupStore store,
 
-        @JsonPropertyDescription("Path of the RDB file in that bucket or volume, once it is whole.")
+        @JsonPropertyDescription("Path of the RDB file in the bucket or PVC. Set once the file is complete.")
         @Size(max = BackupRules.PATH_CHARS)
         @Nullable
         String path,
 
-        @JsonPropertyDescription("Size of that file.") @Nullable
+        @JsonPropertyDescription("Size of the RDB file in bytes.") @Nullable
         Long bytes,
 
-        @JsonPropertyDescription("Its SHA-256, which also stands in <path>.sha256.")
+        @JsonPropertyDescription("SHA-256 checksum of the RDB file, also stored in <path>.sha256.")
         @Size(max = BackupRules.SHA256_CHARS)
         @Nullable
         String sha256,
 
-        @JsonPropertyDescription("Whether it is completed.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
+        @JsonPropertyDescription("The Completed condition, for kubectl wait.") @Size(max = RedisReplicaSetStatus.MAX_CONDITIONS)
         List<BackupCondition> conditions) {
 
     /// The status of a backup that has not been reconciled yet.

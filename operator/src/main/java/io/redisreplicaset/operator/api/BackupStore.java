@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(value = "has(self.s3) != has(self.claimName)", message = "has either s3 or claimName")
 public record BackupStore(
-        @JsonPropertyDescription("A bucket of S3, or of any server that speaks its protocol.") @Nullable
+        @JsonPropertyDescription("A bucket in S3 or an S3-compatible object store.") @Nullable
         S3Spec s3,
 
-        @JsonPropertyDescription("A PersistentVolumeClaim of the same namespace, which you make and own.")
+        @JsonPropertyDescription("A PersistentVolumeClaim in the same namespace, which you create and manage.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Pattern(NameSyntax.OBJECT_REGEX)
         @Nullable
@@ -24,6 +24,6 @@ public record BackupStore(
 
     /// Returns the human-readable location of a file in this store.
     public String locate(String path) {
-        return s3 == null ? "claim " + claimName + ": " + path : "s3://" + s3.bucket() + "/" + path;
+        return s3 == null ? "PVC " + claimName + ": " + path : "s3://" + s3.bucket() + "/" + path;
     }
 }

@@ -4,13 +4,15 @@ package io.redisreplicaset.operator.api;
 ///
 /// A later version of the resource may widen a published limit, but never narrow it.
 public final class Bounds {
-    /// Keeps `<set>-<ordinal>` and `<set>-nodes` valid DNS labels, with room for suffixes that later releases may add.
+    /// The maximum length of a RedisReplicaSet's name. It keeps `<set>-<ordinal>` and `<set>-nodes` valid DNS
+    /// labels, and leaves space for suffixes that later releases may add.
     public static final int SET_NAME_CHARS = 50;
 
     public static final int MIN_REPLICAS = 1;
     public static final int MAX_REPLICAS = 9;
 
-    /// With fewer than three voters, one failure loses the majority and blocks all writes.
+    /// The minimum number of data nodes when a majority must acknowledge writes. With fewer than three, one failure
+    /// loses the majority and blocks all writes.
     public static final int MIN_REPLICAS_FOR_QUORUM = 3;
 
     public static final int MIN_TIMEOUT_MILLIS = 200;

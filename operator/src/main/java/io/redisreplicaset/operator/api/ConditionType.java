@@ -20,7 +20,8 @@ public enum ConditionType {
     @JsonProperty("ReplicationHealthy")
     REPLICATION_HEALTHY("ReplicationHealthy"),
 
-    /// Enough voters answer to elect a master and, in the quorum modes, to commit a write.
+    /// Enough voting data nodes are reachable to elect a master and, with `Quorum` or `QuorumFsync` durability, to
+    /// acknowledge a write.
     @JsonProperty("QuorumMet")
     QUORUM_MET("QuorumMet"),
 
