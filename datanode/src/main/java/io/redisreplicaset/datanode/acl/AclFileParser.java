@@ -59,8 +59,9 @@ final class AclFileParser {
         }
     }
 
-    /// Reports every unknown command or category, but only the first other error, which may have caused the later ones.
-    /// That error omits the rule, which may be a password.
+    /// Applies one user's rules and collects the errors. Every unknown command or category is reported. Of other
+    /// errors only the first is, because it may have caused the rest, and without its rule, which may be a
+    /// password.
     private void apply(String place, Rules rules, List<String> words) {
         List<String> others = new ArrayList<>();
         for (String word : words) {

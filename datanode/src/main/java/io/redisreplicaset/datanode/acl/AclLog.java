@@ -13,7 +13,7 @@ public final class AclLog {
     /// Keys and user names are truncated to this length, because they may be large and the log retains them.
     private static final int MAX_CHARACTERS = 1024;
 
-    /// A hard cap, because a large `acllog-max-len` could exhaust the heap. An entry takes less than 8 KiB.
+    /// Caps the ACL log at 1/16 of the heap, however large `acllog-max-len` is. An entry takes less than 8 KiB.
     private static final long MAX_ENTRIES = Runtime.getRuntime().maxMemory() / 16 / (8 * 1024);
 
     /// The context of the denied command: top level, MULTI or a script.

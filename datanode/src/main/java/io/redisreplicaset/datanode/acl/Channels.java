@@ -5,7 +5,7 @@ public enum Channels {
     NONE,
     FIRST,
     ALL,
-    /// All arguments are patterns, and each must literally equal a pattern in the user's rules.
+    /// All arguments are channel patterns, as in PSUBSCRIBE. Each must literally equal a pattern in the user's rules.
     PATTERNS;
 
     /// The exclusive end index of the channel arguments, which start at index 1.

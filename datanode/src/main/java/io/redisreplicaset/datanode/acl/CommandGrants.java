@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandGrants {
     private final KnownCommands known;
 
-    /// Indexed by command number; the last bit is [KnownCommands#futureCommands].
+    /// One bit per command number, set if the command is allowed. The last bit is [KnownCommands#futureCommands].
     private final BitSet granted;
 
     /// The allowed first arguments of otherwise denied commands, as in `+select|0`.
@@ -86,8 +86,9 @@ final class CommandGrants {
                 && words.stream().anyMatch(RuleText.of(request.bytes(1))::equalsIgnoreCase);
     }
 
-    /// Formats these permissions as ACL rules: `+@all` or `-@all`, then categories while one gets more commands right
-    /// than wrong, then single commands.
+    /// Formats these permissions as a short list of ACL rules. Starts with `+@all` or `-@all`, greedily adds the
+    /// categories that bring the list closer to the actual permissions, then corrects the rest with per-command
+    /// rules.
     String rules() {
         boolean adds = !granted.get(known.futureCommands().number());
         CommandGrants made = new CommandGrants(known);
@@ -119,7 +120,8 @@ final class CommandGrants {
         return rules.toString();
     }
 
-    /// The category that best covers the remaining commands; null if none gets more commands right than wrong.
+    /// Picks the next category for a `+@category` rule (`-@category` unless `adds`): the one that gives the fewest
+    /// commands the wrong permission. Null if every category would be wrong for at least half of its commands.
     private @Nullable Category bestOf(Set<Category> unused, boolean adds) {
         Category best = null;
         int minWrong = Integer.MAX_VALUE;

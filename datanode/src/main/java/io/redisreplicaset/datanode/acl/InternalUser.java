@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// None may read or write keys: their connections survive a role change, so a writer would keep using a deposed master.
 @SuppressWarnings("ImmutableEnumChecker") // the rules of these users cannot be changed
 public enum InternalUser {
-    /// The operator: chooses the master, but cannot copy the data.
+    /// The operator's user. It may choose the master, but may not fetch the data with SYNC or PSYNC.
     OPERATOR(
             "replicaset",
             Set.of("replicaset", "info", "bgsave"),

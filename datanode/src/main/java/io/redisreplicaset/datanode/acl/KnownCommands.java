@@ -33,7 +33,7 @@ public final class KnownCommands {
 
     private void add(KnownCommand command) {
         if (command.number() != byName.size() || byName.put(command.name(), command) != null) {
-            throw new IllegalStateException("a command out of order, or twice: " + command);
+            throw new IllegalStateException("duplicate or out-of-order command: " + command);
         }
         for (Category category : command.categories()) {
             membersOf(category).set(command.number());

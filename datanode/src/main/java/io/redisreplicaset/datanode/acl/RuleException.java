@@ -41,7 +41,7 @@ public final class RuleException extends Exception {
         return String.valueOf(getMessage());
     }
 
-    /// The message for logs. It omits the rule if that could be a password.
+    /// The error message in a form that is safe to log: it omits the offending rule if that could be a password.
     public String reason() {
         return reason;
     }

@@ -39,7 +39,7 @@ public final class Rules {
     /// The SHA-256 hash of each password, in hex.
     private final Set<String> passwords = new LinkedHashSet<>();
 
-    /// The first is the root selector, which holds the rules outside parentheses.
+    /// The user's ACL selectors. The first is the root selector, which holds the rules outside parentheses.
     private final List<Selector> selectors = new ArrayList<>();
 
     /// Creates rules that allow nothing.
@@ -70,7 +70,7 @@ public final class Rules {
             rules.root().apply("+@all");
             rules.root().apply("~*");
         } catch (RuleException impossible) {
-            throw new IllegalStateException("a rule of our own is none", impossible);
+            throw new IllegalStateException("invalid built-in ACL rule", impossible);
         }
         return rules;
     }
@@ -177,7 +177,7 @@ public final class Rules {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
+            throw new IllegalStateException("SHA-256 is not available", missing);
         }
     }
 

@@ -99,7 +99,7 @@ public final class Users {
 
     public static RuleException tooLarge(long maxBytes, long bytes) {
         return new RuleException(
-                "users and their rules may take " + maxBytes + " bytes on a node of this size, these take " + bytes);
+                "ACL users and rules are limited to " + maxBytes + " bytes on a node of this size, but would need " + bytes);
     }
 
     private static void requireValidName(String name) throws RuleException {
@@ -111,7 +111,7 @@ public final class Users {
 
     static void requireNotInternal(String name) throws RuleException {
         if (InternalUser.named(name).isPresent()) {
-            throw new RuleException("The user '" + name + "' belongs to the set, and no rule can be made for it");
+            throw new RuleException("The user '" + name + "' is internal to the replica set and cannot be changed");
         }
     }
 
@@ -139,7 +139,7 @@ public final class Users {
             after.apply("resetpass");
             after.apply(password.isEmpty() ? "nopass" : ">" + RuleText.of(password));
         } catch (RuleException impossible) {
-            throw new IllegalStateException("a rule of our own is none", impossible);
+            throw new IllegalStateException("invalid built-in ACL rule", impossible);
         }
         return after;
     }

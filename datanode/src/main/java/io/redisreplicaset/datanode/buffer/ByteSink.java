@@ -7,7 +7,8 @@ public interface ByteSink {
 
     void append(byte[] bytes, int offset, int length);
 
-    /// Copies the bytes through a small array. A sink that can keep a reference overrides this.
+    /// Appends off-heap bytes by copying them through a small heap array. A sink that can keep a reference to them
+    /// overrides this to avoid the copy.
     default void append(SharedBytes bytes) {
         byte[] chunk = new byte[Math.min(COPY_BYTES, bytes.length())];
         for (int left = bytes.length(); left > 0; left -= COPY_BYTES) {

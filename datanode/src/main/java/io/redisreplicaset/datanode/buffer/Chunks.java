@@ -68,7 +68,7 @@ public final class Chunks implements ByteSink {
         }
     }
 
-    /// Views for any thread, valid until [#clear].
+    /// Returns one `ByteBuffer` view per chunk. Any thread may read the views until [#clear] is called.
     public List<ByteBuffer> asByteBuffers() {
         List<ByteBuffer> views = new ArrayList<>(all.size());
         for (Chunk chunk : all) {

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A method that receives an instance only borrows it, and calls [#retain] to keep it.
 public final class SharedBytes {
-    /// Shorter values are copied through the heap, which is cheaper than sharing them.
+    /// The smallest value that is passed around as shared off-heap bytes. Copying a shorter one is cheaper.
     public static final int MIN_BYTES = 1 << 20;
 
     /// Allocates uninitialized bytes, which the caller fills and releases.
     @FunctionalInterface
     public interface Source {
-        /// @return null if there is no memory for them
+        /// @return null if there is not enough memory for `length` bytes
         @Nullable
         SharedBytes allocate(int length);
     }
@@ -48,7 +48,7 @@ public final class SharedBytes {
         return segment.address();
     }
 
-    /// A range of these bytes with the same reference count.
+    /// Returns a view of a range of these bytes. The view and this instance share one reference count.
     public SharedBytes slice(int from, int length) {
         return new SharedBytes(segment.asSlice(from, length), holders, onReleased);
     }

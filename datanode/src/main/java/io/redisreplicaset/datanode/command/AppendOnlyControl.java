@@ -38,7 +38,7 @@ public interface AppendOnlyControl {
 
     /// The implementation for an engine without a disk.
     AppendOnlyControl NONE = new AppendOnlyControl() {
-        private static final String NO_DISK = "ERR This server keeps no files";
+        private static final String NO_DISK = "ERR Persistence is not available on this server";
 
         @Override
         public String rewrite(boolean isInTransaction) {

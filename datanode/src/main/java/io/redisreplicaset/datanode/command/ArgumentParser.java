@@ -140,6 +140,6 @@ final class ArgumentParser {
     }
 
     private IllegalStateException wanted(String what) {
-        return new IllegalStateException("wanted " + what + " at " + at + " of the arguments " + syntax);
+        return new IllegalStateException("expected " + what + " at index " + at + " of the argument syntax " + syntax);
     }
 }

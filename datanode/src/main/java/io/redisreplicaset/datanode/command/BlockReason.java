@@ -13,15 +13,15 @@ public sealed interface BlockReason {
     enum Until {
         END_OF_TURN,
         END_OF_PAUSE,
-        /// Eviction, defragmentation or a snapshot has to catch up.
+        /// The request waits until eviction, defragmentation or a running snapshot has freed enough memory.
         MEMORY_IS_FREE,
-        /// Earlier replies take too much memory.
+        /// The request waits until earlier replies, which take too much memory, have been sent.
         REPLIES_HAVE_LEFT
     }
 
-    /// A request that has not run yet.
+    /// The client's request has not run yet, and is held back until the condition `until` is met.
     ///
-    /// @param request as [QueryBufferBudget#keep] returned it
+    /// @param request the copy returned by [QueryBufferBudget#keep]
     record Postponed(Request request, QueryBufferBudget budget, Until until) implements BlockReason {
         @Override
         public void release() {
@@ -61,7 +61,8 @@ public sealed interface BlockReason {
         public void release() {}
     }
 
-    /// The acks that WAIT or WAITAOF needs. Among waits with equal demand, replicas satisfy the lowest offset first.
+    /// Counts the acknowledgements that a WAIT or WAITAOF needs. Of several waits that need the same
+    /// acknowledgements, the one with the lowest replication offset is satisfied first.
     interface AckCount extends DeferredReply {
         Demand demand();
 
@@ -83,7 +84,7 @@ public sealed interface BlockReason {
         public void release() {}
     }
 
-    /// A deferred reply.
+    /// The reply to a blocked command, which becomes known when a background operation completes.
     interface DeferredReply {
         boolean isKnown();
 

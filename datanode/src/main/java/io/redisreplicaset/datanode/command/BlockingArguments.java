@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Parses the timeouts of blocking commands, and blocks clients on keys.
 final class BlockingArguments {
-    /// Longer than any process lives.
+    /// The largest accepted timeout, about 146 years. It keeps a deadline in nanoseconds from overflowing.
     private static final double MAX_TIMEOUT_SECONDS = Long.MAX_VALUE / 2e9;
 
     private BlockingArguments() {}

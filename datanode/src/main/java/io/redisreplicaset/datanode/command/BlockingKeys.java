@@ -27,7 +27,7 @@ public final class BlockingKeys {
     private static final class WaitQueue {
         final NavigableMap<Long, Client> all = new TreeMap<>();
 
-        /// The clients that are also retried when the key is deleted.
+        /// The blocked clients that must be woken when the key is deleted, not only when it gets data (XREADGROUP).
         final NavigableMap<Long, Client> needingKeys = new TreeMap<>();
     }
 

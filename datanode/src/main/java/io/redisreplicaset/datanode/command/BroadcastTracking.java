@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The BCAST tracking clients of one prefix, and the keys that changed since their last invalidation message.
+/// The clients that use CLIENT TRACKING BCAST with one key prefix, and the matching keys that have changed since their
+/// last invalidation message.
 final class BroadcastTracking {
     /// The heap overhead per key, excluding its name.
     private static final int KEY_BYTES = 100;

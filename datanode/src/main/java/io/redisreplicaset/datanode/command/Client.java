@@ -66,7 +66,8 @@ public final class Client {
     private long heldBytes;
     private long countedBytes;
 
-    /// The reply buffer while this client's request runs. Pushes are written to it to stay in order with the replies.
+    /// The reply buffer while this client's request runs; otherwise null. Push messages are written to it, so that
+    /// they stay in order with the replies.
     private @Nullable RespWriter running;
 
     private PushSink outlet = (client, bytes, offset, length) -> client.connection.send(bytes, offset, length);
@@ -99,13 +100,15 @@ public final class Client {
         sidePort = port;
     }
 
-    /// Whether this is an application client on the data port. Such connections end when the node changes role.
+    /// Whether this is an application client on the data port, as opposed to a replication, internal or Sentinel
+    /// connection. Application connections end when the node changes role.
     public boolean isOrdinary() {
         return kind == Kind.NORMAL && !isControl() && sidePort == null;
     }
 
-    /// Closes the connection on another client's request. No further command runs, and replies that wait for a quorum
-    /// or the AOF are sent first. A subscriber is closed at once, because it may always have held messages.
+    /// Closes the connection on another client's request, such as CLIENT KILL. No further command runs, but replies
+    /// that wait for a quorum or the AOF are sent first. A subscriber is closed at once, because new messages could
+    /// keep it waiting forever.
     public void kill() {
         if (heldBytes() > 0 && !receivesPushes()) {
             closeAfterReply();
@@ -146,7 +149,7 @@ public final class Client {
         return name;
     }
 
-    /// Called only by [ClientRegistry], which accounts for the heap used by client and library names.
+    /// Sets the client's name. Call only through [ClientRegistry], which charges names to the heap budget.
     void name(String value) {
         name = value;
     }
@@ -254,7 +257,7 @@ public final class Client {
         return tracking;
     }
 
-    /// Called only by [Invalidations], which counts the tracking clients.
+    /// Sets the CLIENT TRACKING state. Call only through [Invalidations], which counts the tracking clients.
     void tracking(@Nullable Tracking wanted) {
         tracking = wanted;
     }
@@ -388,7 +391,8 @@ public final class Client {
         isStatusWatcher = value;
     }
 
-    /// Whether this is an internal connection (coordinator, peer or backup), which survives a role change.
+    /// Whether the client is logged in as an internal user (operator, peer data node or backup job). Such
+    /// connections stay open when this node changes role.
     public boolean isControl() {
         return user.internalUser() != null;
     }
@@ -451,7 +455,7 @@ public final class Client {
                 + heldBytes;
     }
 
-    /// The client's memory usage at the last recount; 0 for a replica, which is accounted for separately.
+    /// The client's memory usage as last computed by `recount`; 0 for a replica, whose buffers are counted separately.
     public long countedBytes() {
         return countedBytes;
     }
@@ -501,7 +505,8 @@ public final class Client {
         announcementOutlet = wanted;
     }
 
-    /// Queues a push that may reveal a write: a Pub/Sub message, a keyspace event or an invalidation.
+    /// Queues a Pub/Sub message, keyspace notification or invalidation for this client. These can reveal a write,
+    /// so they may be held back until a quorum has acknowledged it.
     public void announce(byte[] bytes, int offset, int length) {
         if (running == null) {
             announcementOutlet.deliver(this, bytes, offset, length);
@@ -511,14 +516,15 @@ public final class Client {
         }
     }
 
-    /// Whether [#announce] has written among the client's replies since the last call.
+    /// Returns and clears a flag that is set when [#announce] writes a push message into this client's reply
+    /// buffer. Such a message can reveal a write, so the buffer may have to wait for the quorum.
     public boolean takeAnnouncementAmongReplies() {
         boolean has = hasAnnouncementAmongReplies;
         hasAnnouncementAmongReplies = false;
         return has;
     }
 
-    /// Queues a push that need not wait for a quorum.
+    /// Queues a push message that can be sent without waiting for replicas to acknowledge any write.
     public void deliver(byte[] bytes, int offset, int length) {
         RespWriter writer = running;
         if (writer == null) {
@@ -528,7 +534,8 @@ public final class Client {
         try {
             writer.raw(bytes, offset, length);
         } catch (RespOverflowException _) {
-            // The sender may be mid-write and must not fail, so disconnect the client that missed the push.
+            // The reply buffer is full. The command that caused this push may be halfway through a write and must not
+            // fail, so disconnect the receiving client instead.
             if (!isClosing) {
                 overflowCloser.accept(this);
             }

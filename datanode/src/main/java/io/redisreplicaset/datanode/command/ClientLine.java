@@ -37,7 +37,7 @@ public final class ClientLine {
                 + " qbuf-free=" + connection.freeInputBytes()
                 + " argv-mem=" + (wholeBytes + argumentBytes)
                 + " multi-mem=" + (transaction == null ? 0 : transaction.argumentBytes())
-                // One buffer serves the replies of all clients.
+                // The per-client reply buffer fields are always 0, because all clients share one reply buffer.
                 + " rbs=0 rbp=0 obl=0 oll=0"
                 + " omem=" + (connection.pendingBytes() + client.heldBytes())
                 + " tot-mem=" + (client.memoryBytes() + runningBytes + argumentBytes)

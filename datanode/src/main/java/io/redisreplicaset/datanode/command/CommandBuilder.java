@@ -58,7 +58,8 @@ public final class CommandBuilder {
         return new CommandBuilder(CommandGroup.GENERIC, name, arity, since, summary);
     }
 
-    /// Starts a substitute for a keyless command, with the same name, docs and ACL categories but its own flags.
+    /// Starts the definition of a replacement for `other`, a command without keys. Copies its name, docs and ACL
+    /// categories, but not its flags.
     public static CommandBuilder like(CommandSpec other) {
         CommandDocs manual = other.docs();
         CommandBuilder same = other.group().command(other.name(), other.arity(), manual.since(), manual.summary());
@@ -77,7 +78,8 @@ public final class CommandBuilder {
         return this;
     }
 
-    /// The handler accepts an [off-heap argument][Request#offHeap] at this position.
+    /// Declares that the handler can read the argument at index `at` directly from [off-heap
+    /// memory][Request#offHeap], so that a large value is not copied to the heap.
     public CommandBuilder largeValue(int at) {
         return largeValues(index -> index == at);
     }
@@ -87,7 +89,7 @@ public final class CommandBuilder {
         return this;
     }
 
-    /// One key, the first argument.
+    /// Declares that the command's first argument is a key.
     public CommandBuilder key(KeyUse use) {
         return key(1, use);
     }
@@ -117,14 +119,15 @@ public final class CommandBuilder {
         return this;
     }
 
-    /// Declares the field or member that the command looks up in its only key, so that pipelines prefetch it too.
+    /// Declares which argument is the hash field or set member that this single-key command looks up, so that it
+    /// can be prefetched into the CPU cache for pipelined requests.
     ///
     /// @param at its argument index; negative counts from the end
     public CommandBuilder prefetchesElement(int at) {
         boolean hasOneKeyFirst =
                 keys.size() == 1 && keys.getFirst() instanceof KeySpec.Range key && key.first() == 1 && key.last() == 1;
         if (!hasOneKeyFirst || Math.abs(at) >= Math.abs(arity)) {
-            throw new IllegalArgumentException(name + " has no argument " + at + " behind an only key");
+            throw new IllegalArgumentException(name + " has no argument " + at + " after a single key");
         }
         elementAt = at;
         return this;
@@ -141,13 +144,14 @@ public final class CommandBuilder {
         return this;
     }
 
-    /// Derives the flags of each request from its script or function flags.
+    /// Declares that the command's flags vary per request, according to the flags (such as `no-writes`) of the
+    /// script or function that it runs.
     public CommandBuilder declaredBy(Declaration itsDeclaration) {
         declaration = itsDeclaration;
         return this;
     }
 
-    /// A request for which the condition holds has [CommandFlag#MAY_REPLICATE].
+    /// Gives [CommandFlag#MAY_REPLICATE] to those requests of this command that satisfy `condition`.
     public CommandBuilder replicatesWhen(BiPredicate<ServerContext, Request> condition) {
         replicates = condition;
         return this;
@@ -224,7 +228,8 @@ public final class CommandBuilder {
     }
 
     private CommandSpec build(String wholeName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
-        // A container gets no group category: an ACL rule for that would affect all of its subcommands.
+        // A container command such as XINFO does not get its group's ACL category, because a rule for that category
+        // would then apply to all of its subcommands.
         Set<Category> usual = handler == null ? Set.of() : itsGroup.categories();
         return new CommandSpec(
                 wholeName,

@@ -38,15 +38,16 @@ public enum CommandFlag {
     TRANSACTION,
     /// EXEC: runs the queued commands, and inherits their flags.
     EXECUTES,
-    /// Needs no memory, or frees more than it allocates.
+    /// The command needs no memory, or frees more than it allocates.
     FREES_MEMORY,
-    /// Appears in the replication stream as framing, but changes no data.
+    /// The command may appear in the replication stream although it changes no data itself, as SELECT does.
     FRAMES_HISTORY,
-    /// A RESP2 client may send it while it is subscribed.
+    /// The command is allowed for a RESP2 client in Pub/Sub subscribed mode.
     SUBSCRIBED,
-    /// Changes the replication role, so earlier writes belong to a different replication stream.
+    /// The command can change this node's replication role, so the writes before and after it may belong to
+    /// different replication streams.
     CHANGES_ROLE,
-    /// Rejected while persistence is failing, so that health checks report the node as unhealthy.
+    /// The command is used for health checks (PING). It fails while persistence is failing, so that they notice.
     TELLS_HEALTH,
     /// Runs a script, which may read, write and take long.
     RUNS_SCRIPT,
@@ -60,7 +61,7 @@ public enum CommandFlag {
     }
 
     private final String wireName = name().toLowerCase(Locale.ROOT);
-    /// The bit is never persisted, so it may depend on the declaration order.
+    /// This flag's bit in a flag mask. Masks are never persisted, so using the ordinal is safe.
     @SuppressWarnings("EnumOrdinal")
     private final int bit = 1 << ordinal();
 

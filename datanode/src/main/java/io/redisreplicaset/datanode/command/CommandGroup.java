@@ -20,7 +20,8 @@ public enum CommandGroup {
     CONNECTION(Category.CONNECTION),
     TRANSACTIONS(Category.TRANSACTION),
     SCRIPTING(Category.SCRIPTING),
-    /// The ACL category comes from [CommandFlag#PUBSUB] instead, because PUBSUB HELP must not have it.
+    /// The Pub/Sub group implies no ACL category, because PUBSUB HELP must not be in `@pubsub`. Its other commands
+    /// get that category from [CommandFlag#PUBSUB].
     PUBSUB(null),
     SERVER(null),
     CLUSTER(null),

@@ -46,7 +46,7 @@ public final class CommandSpec {
         Set<ScriptFlag> of(ServerContext node, Request request);
     }
 
-    /// Metadata that is off the hot path for unrestricted users.
+    /// The command metadata that a typical request does not need, such as docs and the inputs of ACL checks.
     ///
     /// @param categories ACL categories in addition to those implied by the flags
     record Details(
@@ -97,7 +97,7 @@ public final class CommandSpec {
     }
 
     /// Returns this command with the flags that apply to one request. A script that declares `no-writes` counts as
-    /// read-only and does not wait with writes; a script with any other declaration counts as a write.
+    /// read-only, so it runs while writes are paused. A script that declares flags without it counts as a write.
     public CommandSpec as(ServerContext node, Request request) {
         if (replicates != null && replicates.test(node, request)) {
             return withFlags(flags | CommandFlag.MAY_REPLICATE.bit());
@@ -121,7 +121,7 @@ public final class CommandSpec {
         if (!scriptFlags.contains(ScriptFlag.ALLOW_OOM)) {
             its |= CommandFlag.DENYOOM.bit();
         }
-        // The request itself adds nothing to the data.
+        // FREES_MEMORY, because only the commands that the script calls add data, not the request that starts it.
         return its | CommandFlag.WRITE.bit() | CommandFlag.FREES_MEMORY.bit();
     }
 
@@ -198,7 +198,8 @@ public final class CommandSpec {
         return details.keyUseByOptions() != null;
     }
 
-    /// The first fixed key range, merged with the ranges that directly follow it.
+    /// Computes the legacy first key, last key and step for COMMAND INFO: the first range of keys at fixed
+    /// positions, extended by any ranges that directly follow it.
     public FixedKeys fixedKeys() {
         FixedKeys all = new FixedKeys(0, 0, 0);
         for (KeySpec spec : keys) {
@@ -223,7 +224,7 @@ public final class CommandSpec {
         if (has(CommandFlag.WRITE)) {
             all.add(Category.WRITE);
         }
-        // +@read must not grant EVAL_RO.
+        // Keep read-only script commands out of @read, so that the ACL rule +@read does not grant EVAL_RO.
         if (has(CommandFlag.READONLY) && !all.contains(Category.SCRIPTING)) {
             all.add(Category.READ);
         }

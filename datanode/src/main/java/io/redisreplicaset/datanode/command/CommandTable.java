@@ -102,7 +102,7 @@ public final class CommandTable {
     private static int hash(byte[] bytes, int offset, int length) {
         int hash = length;
         for (int i = 0; i < length; i++) {
-            // Lower-cases letters. Other bytes change too, which is harmless because it is consistent.
+            // `| 0x20` makes the hash case-insensitive. It also alters non-letters, which can only cause collisions.
             hash = hash * 31 + (bytes[offset + i] | 0x20);
         }
         return hash ^ (hash >>> 15);

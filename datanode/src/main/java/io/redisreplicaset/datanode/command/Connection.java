@@ -9,17 +9,18 @@ public interface Connection {
     /// The number of bytes that a blocked client may pipeline before the server stops reading its socket.
     int MAX_BYTES_AHEAD = 1024 * 1024;
 
-    /// The limit on a client's unexecuted input during a handoff to the next master.
+    /// The most unexecuted input that a client may have while its connection is handed off to a new master.
     int MAX_HANDOFF_BYTES = 32 * 1024 * 1024;
 
-    /// The limit on a handed-off client's serialized session, including subscriptions and its transaction.
+    /// The size limit of a client's serialized session (including subscriptions and an open MULTI), which is sent
+    /// to the new master when the connection is handed off in a switchover.
     int MAX_STATE_BYTES = 1024 * 1024;
 
     /// Output that is prepared but may not be sent yet. Call either [#send] or [#discard], exactly once.
     interface Outgoing {
         void send();
 
-        /// The bytes, as long as they are neither sent nor discarded.
+        /// Returns the prepared output. Valid only before it is sent or discarded.
         byte[] bytes();
 
         default void discard() {}
@@ -81,7 +82,7 @@ public interface Connection {
     /// Bytes queued and not yet taken by the kernel.
     long pendingBytes();
 
-    /// The part of the queued and the held output that refers to large values, and so takes no buffers.
+    /// The bytes of unsent output that are references to large off-heap values, and so use no output buffer memory.
     default long sharedOutputBytes() {
         return 0;
     }
@@ -110,15 +111,17 @@ public interface Connection {
     /// Adds or removes a reason to pause reading from the socket. Reading resumes when no reason remains.
     void readMore(boolean wanted, StopReason why);
 
-    /// Marks this connection as proxied by another data node. If the proxy half-closes it, all earlier requests still
-    /// get replies, so the proxy can disconnect its client without leaving a write's outcome unknown.
+    /// Marks this connection as coming from another data node that proxies a client. If that node half-closes the
+    /// socket, the requests received so far still get replies, so that its client learns the outcome of every
+    /// write.
     default void markProxied() {}
 
-    /// Restores session state from the trusted proxying data node, after the replies to the current batch of requests.
-    /// That node takes the client back in a switchover.
+    /// Restores the serialized session of a client that another, trusted data node proxies to this one. Takes
+    /// effect after the replies to the current batch of requests. In a switchover, the client is handed back to
+    /// that node.
     default void acceptHandoff(byte[] state) {}
 
-    /// Whether the client connected to the master of the set, and not to this particular data node.
+    /// Whether the client used an endpoint that always leads to the current master, rather than this data node's own.
     default boolean asksForMaster() {
         return false;
     }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// The sets and sorted sets that SDIFF and ZDIFF subtract from the first one.
+/// Tests membership in the sets or sorted sets that SDIFF and ZDIFF subtract from their first key.
 ///
-/// Looking up each member in each set costs O(members * sets): seconds for one large set and 1,000 small ones, which
-/// would trigger a failover. In such cases their union is built first.
+/// Looking up each member in each set costs O(members * sets). For one large set and 1,000 small ones that blocks the
+/// main thread for seconds, which could trigger a failover, so in such cases the union of the sets is built first.
 public final class DiffOperands {
     /// Adding a member to a set costs about this many lookups.
     private static final int LOOKUPS_PER_ADD = 4;

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 
 /// Counts error replies by error code, which is the error's first word, such as `WRONGTYPE`.
 public final class ErrorCounts {
-    /// Clients can invent error codes, so only this many distinct codes are tracked.
+    /// The maximum number of distinct error codes that are counted. Scripts can return arbitrary codes.
     private static final int MAX_KINDS = 128;
 
     /// Longer error codes count as `ERR`, as in Redis, because a script can return a code of any length.
@@ -21,7 +21,8 @@ public final class ErrorCounts {
         }
     }
 
-    /// Extracts the error code, replacing INFO delimiters: a script can choose it, and it becomes an INFO field name.
+    /// Extracts the error code (the first word) for use in an INFO field name. A script can return any code, so
+    /// characters that would break the INFO format become `_`.
     private static String kind(String error) {
         StringBuilder kind = new StringBuilder();
         for (int i = 0; i < error.length() && error.charAt(i) > ' '; i++) {

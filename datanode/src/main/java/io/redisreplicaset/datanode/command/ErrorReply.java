@@ -28,7 +28,7 @@ public final class ErrorReply extends RuntimeException {
     /// The error for a failed allocation, regardless of `maxmemory`: strict overcommit, a process limit, or exhaustion
     /// of the reserved address space.
     public static ErrorReply memoryRefused() {
-        return new ErrorReply("OOM the system grants this node no memory for the command. Delete keys, or raise"
+        return new ErrorReply("OOM memory allocation for the command failed. Delete keys, or raise"
                 + " the memory limit (spec.resources.limits.memory in Kubernetes)");
     }
 

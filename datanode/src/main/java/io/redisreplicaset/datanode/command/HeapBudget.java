@@ -9,10 +9,11 @@ public final class HeapBudget {
     /// The heap overhead on a replica for each command queued until EXEC, excluding its bytes.
     private static final int COMMAND_BYTES = 256;
 
-    /// A replica holds a transaction twice: as raw input and as parsed commands.
+    /// The heap cost per propagated byte: a replica holds a transaction both as raw input and as parsed commands.
     private static final int COPIES_OF_CHANGES = 2;
 
-    /// An element is held in a list, in a reply that is copied as it grows, and possibly in a propagated command.
+    /// The heap cost per byte of a collected element. It is held in a list, twice in the reply buffer while that
+    /// grows, and possibly in a propagated command.
     private static final int COPIES_OF_ELEMENTS = 4;
 
     /// The object and RESP framing overhead per element.
@@ -20,7 +21,8 @@ public final class HeapBudget {
 
     private long leftBytes;
 
-    /// Starts with the available heap, minus the commands that the request has already recorded for propagation.
+    /// Creates the budget for one command: the available heap, minus what the command has already queued for
+    /// propagation to replicas.
     public HeapBudget(Invocation in) {
         leftBytes = in.client().isUpstream()
                 ? Long.MAX_VALUE
@@ -34,7 +36,7 @@ public final class HeapBudget {
 
     public static ErrorReply tooManyChanges() {
         return new ErrorReply(
-                "OOM one script or transaction changes more than this node can tell its replicas at once");
+                "OOM the changes of this script or transaction are too large to replicate at " + "once. Split it into smaller ones");
     }
 
     /// The number of further commands of this size that can be propagated within the budget.
@@ -57,7 +59,7 @@ public final class HeapBudget {
     /// @throws ErrorReply if earlier elements have exhausted the budget
     public void take(byte[] element) {
         if (leftBytes < 0) {
-            throw new ErrorReply("OOM this node has not the memory for so many elements at once: ask for fewer");
+            throw new ErrorReply("OOM not enough heap memory for so many elements at once. Request fewer elements");
         }
         leftBytes -= of(element);
     }

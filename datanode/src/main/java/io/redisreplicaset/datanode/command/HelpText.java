@@ -14,7 +14,7 @@ public final class HelpText {
 
     /// Starts the definition of a HELP subcommand.
     public static CommandBuilder since(String release) {
-        return CommandBuilder.named("help", 2, release, "Tells about the subcommands.")
+        return CommandBuilder.named("help", 2, release, "Describes the subcommands.")
                 .complexity("O(1)")
                 .flags(CommandFlag.LOADING, CommandFlag.STALE);
     }

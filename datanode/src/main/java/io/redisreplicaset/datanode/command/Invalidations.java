@@ -28,7 +28,7 @@ public final class Invalidations {
     private static final byte[] MESSAGE = Ascii.bytes("message");
     private static final byte[] CHANNEL = Ascii.bytes("__redis__:invalidate");
 
-    /// The writer id for a change made by the server itself or by several clients.
+    /// Stands in for the id of the client that changed a key, if the server itself or several clients changed it.
     static final long NO_CLIENT = 0;
 
     /// The size limit for pending invalidations, applied separately to default and BCAST mode.
@@ -304,7 +304,7 @@ public final class Invalidations {
         return names;
     }
 
-    /// @param changed null for all keys
+    /// @param changed the invalidated keys as an encoded RESP array; null to invalidate all keys
     private void sendInvalidation(Client client, @Nullable RespWriter changed) {
         Tracking tracking = client.tracking();
         if (tracking == null) {

@@ -148,7 +148,7 @@ public final class Invocation {
         return isOfScripts;
     }
 
-    /// Permanently dedicates this instance to commands called from scripts.
+    /// Marks this reusable context as running only commands that scripts call with `redis.call`.
     public void servesScripts() {
         isOfScripts = true;
     }
@@ -171,7 +171,7 @@ public final class Invocation {
     /// @throws ErrorReply the argument is too long to be read as text
     public void requireText(int index) {
         if (request.length(index) > Request.MAX_TEXT_BYTES) {
-            throw new ErrorReply("ERR an option, id or name may have " + Request.MAX_TEXT_BYTES + " bytes, got "
+            throw new ErrorReply("ERR an option, id or name may have at most " + Request.MAX_TEXT_BYTES + " bytes, got "
                     + request.length(index));
         }
     }
@@ -355,12 +355,12 @@ public final class Invocation {
         values.set(keyIndex, value, offset, length, expireAt);
     }
 
-    /// Sets a key to the text of a floating-point result, even if it looks like an integer. Keeps the TTL.
+    /// Stores a floating-point result as a string, without integer encoding even if it has no fraction. Keeps the TTL.
     public void setText(int keyIndex, byte[] text) {
         values.setText(keyIndex, text);
     }
 
-    /// Sets a key to a string that is marked as edited in place, regardless of content, and notifies its watchers.
+    /// Sets a key to a string with the `raw` encoding, as for APPEND or SETRANGE, and notifies its watchers.
     ///
     /// @param expireAt the expiry time, [StoredKey#NO_EXPIRY] or [StoredKey#SAME_EXPIRY]
     public StoredKey setEdited(int keyIndex, byte[] bytes, int count, long expireAt) {
@@ -479,7 +479,8 @@ public final class Invocation {
         changes.propagateInstead(new Rewrite(arguments));
     }
 
-    /// As [#propagateInstead], with a possibly large argument of the request between `before` and `after`.
+    /// Propagates a replacement command like [#propagateInstead]. It consists of `before`, the request's argument
+    /// at `valueIndex`, and `after`. A large off-heap argument is not copied.
     public void propagateAround(byte[][] before, int valueIndex, byte[]... after) {
         changes.propagateInstead(new Rewrite(before, request, valueIndex, after));
     }

@@ -149,7 +149,7 @@ public final class KeyMigration {
         return taken.get(index);
     }
 
-    /// Whether the key was changed or deleted here before [#stopWatching].
+    /// Whether a client modified or deleted the key on this node during the MIGRATE, before [#stopWatching].
     public boolean wasChanged(int index) {
         return keys.get(index).watch.isTouched();
     }

@@ -9,7 +9,7 @@ public enum KeyUse {
     /// Checks only the key's existence, type or size.
     INSPECTS("RO"),
     READS("RO", "access"),
-    /// Changes the value's internal representation, but not its logical content.
+    /// Reads the value and may change its internal representation, but not its content, as PFCOUNT does.
     READS_AND_RECODES("RW", "access"),
     READS_AND_ADDS("RW", "access", "insert"),
     READS_AND_UPDATES("RW", "access", "update"),

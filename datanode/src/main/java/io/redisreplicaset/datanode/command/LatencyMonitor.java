@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Records latency spikes of at least `latency-monitor-threshold`, by event name. Main thread only.
 public final class LatencyMonitor {
-    /// The event names match Redis's, because tools depend on them.
+    /// The event name for active expiry. All event names match Redis's, because monitoring tools depend on them.
     public static final String EXPIRY = "expire-cycle";
 
     public static final String EVICTION = "eviction-cycle";

@@ -11,6 +11,6 @@ public interface MembershipControl {
     /// The password for authenticating as a [InternalUser]; empty if internal logins are disabled.
     Optional<InternalPassword> password();
 
-    /// Runs one subcommand; it writes its reply.
+    /// Runs a REPLICASET subcommand and writes its reply.
     void run(Invocation invocation);
 }

@@ -7,7 +7,7 @@ public final class NodeStats {
     public long connectionsRejected;
     public long commandsProcessed;
 
-    /// The number of snapshot jobs, the equivalent of Redis's fork count.
+    /// The number of background snapshots started, which corresponds to Redis's fork count.
     public long snapshotJobs;
 
     public long netInputBytes;
@@ -31,10 +31,10 @@ public final class NodeStats {
     public long expiryNanos;
     public long longestIterationNanos;
 
-    /// The sum of the event-loop iterations that were long enough to count as busy.
+    /// The total duration of the event-loop iterations that ran long enough for this node to be reported as busy.
     public long busyMillis;
 
-    /// Scripts that the data node has killed by itself.
+    /// The number of scripts that the data node killed automatically, without a SCRIPT KILL.
     public long scriptsKilled;
 
     /// Active expire cycles that stopped early at their time limit.

@@ -119,7 +119,8 @@ public final class PubSub {
         return recent;
     }
 
-    /// Sends a client the [#recent] messages that match its subscriptions.
+    /// Replays the [#recent] messages that match a client's subscriptions. The client missed them while its
+    /// connection was being handed off from the previous master.
     public void deliverRecent(Client client) {
         Subscriptions own = client.subscriptions();
         List<Client> alone = List.of(client);
@@ -158,7 +159,7 @@ public final class PubSub {
             }
             client.announce(scratch.buffer(), 0, scratch.length());
         }
-        scratch.clear(); // a large message would stay on the heap
+        scratch.clear(); // shrink the buffer, so that a large message does not stay on the heap
         return clients.size();
     }
 

@@ -7,7 +7,7 @@ import java.util.function.LongPredicate;
 /// A heap budget shared by all clients. It covers incomplete, queued and postponed requests, watched keys,
 /// subscriptions and client names. Without it, a few clients sending large values could exhaust the heap.
 public final class QueryBufferBudget {
-    /// The fixed heap overhead per request and, below, per argument.
+    /// The fixed heap overhead of one stored request, excluding its arguments.
     private static final int REQUEST_BYTES = 256;
 
     private static final int ARGUMENT_BYTES = 8;
@@ -25,7 +25,7 @@ public final class QueryBufferBudget {
     private final LongPredicate heapHas;
     private long takenBytes;
 
-    /// The lowest usage since the last successful free-heap check.
+    /// The usage up to which the heap is known to suffice: the lowest usage since the free heap was last checked.
     private long confirmedBytes;
 
     public QueryBufferBudget(long maxBytes) {
@@ -60,8 +60,8 @@ public final class QueryBufferBudget {
         return isFree;
     }
 
-    /// Whether the few kilobytes left over from a socket read fit. They may exceed the budget by 1/8, so that clients
-    /// with large requests cannot starve those with small ones.
+    /// Whether a small buffer for an incomplete request may be allocated. Small buffers may exceed the budget by
+    /// 1/8, so that clients with large requests cannot starve the others.
     public boolean hasForSmall(long bytes) {
         return takenBytes + bytes <= maxBytes + maxBytes / SMALL_PART;
     }
@@ -132,7 +132,7 @@ public final class QueryBufferBudget {
 
     private void take(long bytes) {
         if (!has(bytes)) {
-            throw new ErrorReply("OOM requests that wait take all the memory that there is for them");
+            throw new ErrorReply("OOM memory limit for pending requests, watched keys and subscriptions reached");
         }
         takenBytes += bytes;
     }

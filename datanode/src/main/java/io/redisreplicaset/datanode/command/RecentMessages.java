@@ -3,10 +3,11 @@ package io.redisreplicaset.datanode.command;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Buffers the Pub/Sub messages published just after a promotion. Subscribers handed off by the previous master arrive
-/// slightly later than the first publishers, and must not miss any.
+/// Buffers the Pub/Sub messages published just after this node becomes master, for replay. In a switchover the old
+/// master hands its subscribers over, and they can arrive after the first publishers.
 public final class RecentMessages {
-    /// The retention time, which equals the time that a handed-off client waits for a master.
+    /// How long messages are buffered after a promotion: as long as a client connection may wait for the new master
+    /// during a switchover.
     static final long KEPT_NANOS = 5_000_000_000L;
 
     static final long MAX_BYTES = 4L * 1024 * 1024;
@@ -48,7 +49,7 @@ public final class RecentMessages {
         sinceOffset = NOT_KEPT;
     }
 
-    /// The arrays are kept, not copied.
+    /// Buffers a published message if buffering is active. The arrays are not copied, so they must not change.
     void add(boolean isOfShard, byte[] channel, byte[] text) {
         if (sinceOffset == NOT_KEPT) {
             return;

@@ -36,7 +36,7 @@ public interface ReplicationControl {
     /// The current replication offset.
     long offset();
 
-    /// Replicas that have acked `offset`.
+    /// The number of replicas that have acknowledged the replication stream up to `offset`.
     int replicasAt(long offset);
 
     /// Replicas whose append-only file is fsynced up to `offset`.

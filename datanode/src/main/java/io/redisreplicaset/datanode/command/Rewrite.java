@@ -19,7 +19,8 @@ public final class Rewrite {
         this.value = null;
     }
 
-    /// A command with one argument of the request between two lists. An off-heap one is borrowed, not copied.
+    /// Builds a command from `before`, the request's argument at `valueIndex`, and `after`. If that argument is
+    /// off-heap it is referenced, not copied.
     Rewrite(byte[][] before, Request request, int valueIndex, byte[][] after) {
         this.valueAt = before.length;
         this.value = request.offHeap(valueIndex);
@@ -32,7 +33,7 @@ public final class Rewrite {
         return arguments.length;
     }
 
-    /// An argument; empty if it is [#offHeap].
+    /// The argument at `index`. Empty for a large off-heap argument, which must be read with [#offHeap].
     public byte[] bytes(int index) {
         return arguments[index];
     }

@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The settings and users that clients have changed on this data node, and that a change of master would drop. Only
-/// names are exposed, because a value may be a password.
+/// Tracks the settings and ACL users that clients have changed with CONFIG SET or ACL commands. Such changes are not
+/// replicated, so a new master would lack them. Only names are exposed, because a value may be a password.
 ///
 /// A name is listed until a client restores its original value or the operator sets it. So there is at most one entry
 /// for each directive, existing user and deleted user of the configuration.
 public final class RuntimeChanges {
-    /// The status map is sent at least once a second, so its lists are bounded.
+    /// The most changed settings or users to report. The names go into the node's status, sent at least once a second.
     static final int MAX_NAMES = 32;
 
     static final int MAX_NAME_BYTES = 64;
 
-    // The original values, by name.
+    // For each setting that a client has changed, its value before the first change.
     private final Map<String, String> settings = new TreeMap<>();
     private final Map<String, String> users = new TreeMap<>();
 
-    /// The value of a user for [#userChanged]; empty for one that does not exist.
+    /// The user's ACL LIST line, which [#userChanged] compares to detect changes; empty if the user does not exist.
     public static String valueOf(@Nullable User user) {
         return user == null ? "" : user.line();
     }

@@ -34,7 +34,8 @@ public interface ScriptControl {
     /// Whether a script has run long enough that other clients get replies meanwhile, mostly -BUSY.
     boolean isBusy();
 
-    /// Whether a busy script has written data. The node must then keep its replication position until the script ends.
+    /// Whether a long-running script has already written data. Its writes are not in the replication stream yet, so
+    /// the node's replication position must not change until the script ends.
     boolean isBusyChanging();
 
     /// The -BUSY error for commands that are not allowed while a script runs.
@@ -45,7 +46,8 @@ public interface ScriptControl {
     /// @throws ErrorReply if nothing killable of that kind is running
     void kill(boolean isFunction);
 
-    /// Aborts the script as SIGTERM does, then shuts down cleanly, so that a replica set member restarts intact.
+    /// Aborts the running script as SIGTERM does, then shuts down cleanly. After a clean shutdown, a replica set
+    /// member can prove that it still has every write that it acknowledged.
     ///
     /// @return false, with no effect, for a script from the replication stream, which cannot be aborted
     boolean abortThenShutDown();

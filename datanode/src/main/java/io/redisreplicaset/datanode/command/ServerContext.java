@@ -55,6 +55,6 @@ public interface ServerContext {
     /// The heap bytes still available to the current request; see [HeapBudget].
     long heapBudgetBytes();
 
-    /// Memory for large replies, within the memory budget.
+    /// The allocator of off-heap buffers for large replies. They count towards the node's memory budget.
     SharedBytes.Source offHeapBuffers();
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
 
-/// A port whose clients have other commands and other channels than the rest of the node, and never see its data.
+/// An additional listening port, such as the Sentinel port, with its own command table and Pub/Sub channels. Its
+/// clients cannot access the data set.
 public record SidePort(CommandTable commands, PubSub pubSub) {}

@@ -13,7 +13,7 @@ public final class SlowLog {
     private static final int MAX_ARGUMENTS = 32;
     private static final int MAX_ARGUMENT_BYTES = 128;
 
-    /// A hard cap, because a large `slowlog-max-len` could exhaust the heap.
+    /// Caps the slow log at 1/16 of the heap, however large `slowlog-max-len` is.
     private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private static final int ENTRY_BYTES = 192;

@@ -22,7 +22,8 @@ public interface SnapshotControl {
     /// has failed. To be called before the request's reply is sent.
     void awaitFlushSave();
 
-    /// Called before a full sync replaces the data, because a save in progress would keep all the old data in memory.
+    /// Called before a full sync replaces the data set. Cancels a running save, which would keep the old data in
+    /// memory.
     void dataIsReplaced();
 
     /// Unix time in seconds of the last good save.

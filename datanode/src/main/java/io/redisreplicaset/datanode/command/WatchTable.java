@@ -19,10 +19,10 @@ public final class WatchTable {
     private final QueryBufferBudget budget;
     private final Invalidations invalidations;
 
-    /// The number of strict watches, which MIGRATE uses to detect every change to a key.
+    /// The number of watches held by MIGRATE. They are strict: unlike WATCH, they detect every change to a key.
     private int strictWatches;
 
-    /// @param invalidations is also notified of every change
+    /// @param invalidations receives every key change, to send CLIENT TRACKING invalidations
     public WatchTable(QueryBufferBudget budget, Invalidations invalidations) {
         this.budget = budget;
         this.invalidations = invalidations;
@@ -81,8 +81,9 @@ public final class WatchTable {
         notifyWatchers(database, key, offset, length);
     }
 
-    /// Called after each command. If it changed anything, strict watches treat all its key arguments as modified,
-    /// whatever it signaled. Scripts are skipped because their commands are handled individually.
+    /// Called after each command. If the command changed anything, marks all its keys as modified for any MIGRATE
+    /// that watches them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by
+    /// one.
     public void afterCommand(Invocation in) {
         if (strictWatches == 0 || !in.changes().areAny() || in.spec().has(CommandFlag.RUNS_SCRIPT)) {
             return;

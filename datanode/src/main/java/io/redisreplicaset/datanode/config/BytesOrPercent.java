@@ -49,7 +49,7 @@ public record BytesOrPercent(long bytes, int percent) {
                     return percent;
                 }
             } catch (NumberFormatException notInteger) {
-                // Reported below, with the same error as a negative number.
+                // Not an integer: the code below throws the same error as for a negative percentage.
             }
             throw invalidValue();
         }

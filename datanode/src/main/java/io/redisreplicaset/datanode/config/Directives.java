@@ -193,7 +193,7 @@ public final class Directives {
             .toList();
 
     // Memory
-    /// 0 derives the limit from the memory available to the process.
+    /// The memory limit in bytes. Unlike in Redis, 0 derives a limit from the memory available to the process.
     public static final Directive<Long> MAX_MEMORY = memory("maxmemory", 0, 0, Long.MAX_VALUE, Change.LIVE);
     public static final Directive<BytesOrPercent> MAX_MEMORY_CLIENTS =
             add("maxmemory-clients", null, new BytesOrPercent.Type(), BytesOrPercent.NONE, Change.LIVE);
@@ -281,7 +281,8 @@ public final class Directives {
     /// The file with the replica set's runtime configuration ([Profile]); empty for none.
     public static final Directive<String> REPLICASET_PROFILE_FILE = text("replicaset-profile-file", "", Change.START);
 
-    /// The file that stores the last profile received, because the mounted file lags behind; empty for none.
+    /// The file in which the node saves the last runtime configuration that the operator sent it, because
+    /// Kubernetes updates the mounted file only after a delay; empty for none.
     public static final Directive<String> REPLICASET_PROFILE_COPY = text("replicaset-profile-copy", "", Change.START);
 
     public static final Directive<String> REPLICASET_DURABILITY =
@@ -296,10 +297,10 @@ public final class Directives {
             whole("replicaset-busy-timeout", 30_000, 50, 3_600_000, Change.START);
     public static final Directive<Long> REPLICASET_QUORUM_MILLIS =
             whole("replicaset-quorum-timeout", 5000, 50, 600_000, Change.LIVE);
-    /// The port that leads clients to the master from any data node; 0 disables it.
+    /// The port on which every data node connects clients to the current master, by proxy if needed; 0 disables it.
     public static final Directive<Long> REPLICASET_MASTER_PORT =
             whole("replicaset-master-port", 0, 0, 65535, Change.START);
-    /// Whether a connection that is proxied to the master stays open at any age.
+    /// Whether client connections that this node proxies to the master stay open indefinitely, with no age limit.
     public static final Directive<Boolean> REPLICASET_PROXY_PERSISTENT =
             yesNo("replicaset-proxy-persistent", false, Change.LIVE);
     /// The port for master discovery by Sentinel clients; 0 disables it.
@@ -308,7 +309,7 @@ public final class Directives {
     /// Whether Sentinel replies announce `replicaset-master-port`, whose connections survive a switchover.
     public static final Directive<Boolean> REPLICASET_SENTINEL_ANNOUNCE_MASTER_PORT =
             yesNo("replicaset-sentinel-announce-master-port", false, Change.LIVE);
-    /// See [ReplicaSetTlsMode].
+    /// Whether the replica set's data nodes accept, use or require TLS; see [ReplicaSetTlsMode].
     public static final Directive<String> REPLICASET_TLS =
             choice("replicaset-tls", "no", Change.START, "no", "allowed", "preferred", "required");
 

@@ -99,7 +99,7 @@ final class IgnoredDirectives {
     }
 
     private void encryption() {
-        // The JDK has its own groups for Diffie-Hellman.
+        // Ignored, because the JDK uses its built-in Diffie-Hellman parameters.
         text("tls-dh-params-file", "");
     }
 

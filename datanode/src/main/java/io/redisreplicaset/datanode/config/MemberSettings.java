@@ -13,11 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The limits of a client's `CONFIG SET` on a member of a set. Such a change reaches one member, is not tried on a
-/// replica first, and is unknown to the operator. It must therefore not make members differ, stop replication or a
-/// failover, or weaken TLS or authentication. The command line and the [Profile] are not bound by these limits.
+/// Restricts `CONFIG SET` by clients on a replica set member. Such a change affects only one node, is not tried on a
+/// replica first, and bypasses the operator. So it must not make nodes diverge, stop replication or a failover, or
+/// weaken TLS or authentication. The command line and the operator's runtime configuration ([Profile]) are exempt.
 ///
-/// `docs/member-commands.md` has the decision for every directive, and tests check it against this class.
+/// `docs/member-commands.md` lists the rule for every directive, and tests check it against this class.
 public final class MemberSettings {
     private static final String USE_SPEC_CONFIG = "Set it in spec.config";
 
@@ -44,7 +44,7 @@ public final class MemberSettings {
         refuse("Use spec.source to follow another server", Directives.MASTER_USER, Directives.MASTER_AUTH);
         refuse("Use spec.persistence for the volume, and a backup for a copy", Directives.DIR, Directives.DB_FILENAME);
         refuse("Send writes to the master", Directives.REPLICA_READ_ONLY);
-        refuse("Set maxmemory in spec.config: the master evicts for all", Directives.REPLICA_IGNORE_MAX_MEMORY);
+        refuse("Set maxmemory in spec.config: the master evicts keys for the whole set", Directives.REPLICA_IGNORE_MAX_MEMORY);
         refuse(
                 "Use spec.durability, or set it in spec.config",
                 Directives.MIN_REPLICAS_TO_WRITE,
@@ -58,7 +58,7 @@ public final class MemberSettings {
                 Directives.SHUTDOWN_ON_SIGINT);
     }
 
-    /// The values of the command line and the profile, without the changes of clients.
+    /// The settings from the command line and the operator, without any changes that clients made with CONFIG SET.
     private final Settings configured;
 
     public MemberSettings(Settings atStart) {
@@ -71,12 +71,12 @@ public final class MemberSettings {
         }
     }
 
-    /// Records a value applied by a profile as the configured value.
+    /// Records a setting applied by the operator. It becomes the baseline against which CONFIG SET is checked.
     public void configure(Settings.Change change) {
         configured.apply(change);
     }
 
-    /// The `maxmemory` set by the command line or the profile, ignoring CONFIG SET.
+    /// The `maxmemory` set by the command line or the operator, ignoring any CONFIG SET by a client.
     public long maxMemory() {
         return configured.whole(MAX_MEMORY);
     }
@@ -155,7 +155,7 @@ public final class MemberSettings {
     }
 
     private static ConfigException outOfBounds(String bound, long wanted) {
-        return new ConfigException("wanted " + bound + " on a member of a set, got " + wanted + ". " + USE_SPEC_CONFIG);
+        return new ConfigException("expected " + bound + " on a member of a set, got " + wanted + ". " + USE_SPEC_CONFIG);
     }
 
     private static long orElse(long bytes, long ifZero) {

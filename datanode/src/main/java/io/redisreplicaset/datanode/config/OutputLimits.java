@@ -46,7 +46,7 @@ public record OutputLimits(Limit normal, Limit replica, Limit pubsub) {
                     return new Limit(ValueType.bytes(words.get(0)), ValueType.bytes(words.get(1)), seconds);
                 }
             } catch (NumberFormatException | ConfigException notInteger) {
-                // Reported below, with the same error as a negative number.
+                // Not a number: the code below throws the same error as for negative seconds.
             }
             throw new ConfigException("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
         }

@@ -21,7 +21,7 @@ public record Profile(
     /// @throws ConfigException the text is truncated or malformed, or names a directive that cannot change at runtime
     public static Profile parse(String text) throws ConfigException {
         if (!text.endsWith("\nend\n")) {
-            throw new ConfigException("wanted a profile whose last line is 'end', got one that is cut off");
+            throw new ConfigException("the profile is truncated: expected 'end' as its last line");
         }
         long serial = 0;
         Map<Directive<?>, String> config = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ public record Profile(
 
     private static String decoded(String base64) throws ConfigException {
         if (base64.isEmpty()) {
-            throw new ConfigException("set-password: wanted a password, got nothing");
+            throw new ConfigException("set-password: expected a password, got an empty value");
         }
         return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
     }
@@ -66,14 +66,14 @@ public record Profile(
         Directive<?> directive = Directives.find(name);
         if (directive == null || directive.change() != Directive.Change.LIVE) {
             throw new ConfigException(
-                    name + (directive == null ? ": unknown directive" : ": is read at the start only"));
+                    name + (directive == null ? ": unknown directive" : ": can only be set at startup"));
         }
         return directive;
     }
 
-    /// Returns a copy of `base` with this profile applied.
+    /// Returns a copy of `base`, overridden by the settings in this runtime configuration from the operator.
     ///
-    /// @param base the node's settings without any profile
+    /// @param base the node's settings before any runtime configuration is applied
     public Settings over(Settings base) throws ConfigException {
         Settings settings = base.copy();
         putInto(settings);

@@ -54,7 +54,8 @@ public enum ReplicaSetTlsMode {
         return this == PREFERRED || this == REQUIRED;
     }
 
-    /// The error for a proxied client that this node would have rejected on a direct connection; otherwise empty.
+    /// Applies this node's TLS requirements to a client that another data node proxies to it. Returns an error if
+    /// the client would have been rejected on a direct connection; otherwise empty.
     public static Optional<String> refusal(Settings settings, ClientSecurity client) {
         return switch (client) {
             case PLAIN -> of(settings) == REQUIRED ? Optional.of(PLAIN_REFUSAL) : Optional.empty();

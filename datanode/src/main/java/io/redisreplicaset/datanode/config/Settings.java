@@ -61,7 +61,8 @@ public final class Settings {
         return get(directive);
     }
 
-    /// The port for replicas and Sentinels with the same TLS settings: the TLS port under `tls-replication`.
+    /// The port that replicas and Sentinels should connect to: `tls-port` if it is set and `tls-replication` is on,
+    /// otherwise `port`.
     public int portForPeers() {
         long tlsPort = whole(Directives.TLS_PORT);
         return (int) (isOn(Directives.TLS_REPLICATION) && tlsPort != 0 ? tlsPort : whole(Directives.PORT));

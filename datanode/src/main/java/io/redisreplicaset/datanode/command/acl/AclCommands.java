@@ -43,86 +43,84 @@ public final class AclCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("acl", -2, "6.0.0", "Users, and what they may do.")
+                .command("acl", -2, "6.0.0", "Manages users and their permissions.")
                 .sub(
-                        named("cat", -2, "6.0.0", "The categories, or the commands of one.")
+                        named("cat", -2, "6.0.0", "Returns all ACL categories, or the commands of one category.")
                                 .arguments("[categoryname]")
-                                .help("[<category>]", "All categories, or the commands of one.")
+                                .help("[<category>]")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE),
                         AclCommands::categories)
                 .sub(
-                        named("deluser", -3, "6.0.0", "Removes users.")
+                        named("deluser", -3, "6.0.0", "Removes users and disconnects their clients.")
                                 .arguments("username...")
-                                .help("<username> [<username> ...]", "Remove users, and close their connections.")
+                                .help("<username> [<username> ...]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::deleteUsers)
                 .sub(
-                        named("dryrun", -4, "7.0.0", "Whether a user may run a command, without running it.")
+                        named("dryrun", -4, "7.0.0", "Checks whether a user may run a command, without running it.")
                                 .arguments("username command [arg...]")
                                 .help(
-                                        "<username> <command> [<arg> ...]",
-                                        "Whether a user may run a command; it is not run.")
+                                        "<username> <command> [<arg> ...]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::dryRun)
                 .sub(
-                        named("getuser", 3, "6.0.0", "What is said of one user.")
+                        named("getuser", 3, "6.0.0", "Returns a user's flags, password hashes and permissions.")
                                 .arguments("username")
-                                .help("<username>", "What a user may do.")
+                                .help("<username>")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclReports::user)
                 .sub(
-                        named("genpass", -2, "6.0.0", "A password that nobody can guess.")
+                        named("genpass", -2, "6.0.0", "Returns a secure random password, of 256 bits by default.")
                                 .arguments("[bits:integer]")
                                 .help(
-                                        "[<bits>]",
-                                        "A password that nobody can guess, of 256 bits or as many as are wanted.")
+                                        "[<bits>]")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE),
                         AclCommands::newPassword)
                 .sub(
-                        named("list", 2, "6.0.0", "All users with their rules.")
-                                .help("", "All users as rules.")
+                        named("list", 2, "6.0.0", "Returns all users with their rules.")
+                                .help("")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         in -> users(in, User::line))
                 .sub(
-                        named("load", 2, "6.0.0", "Reads the file of users again.")
-                                .help("", "Read the users from their file.")
+                        named("load", 2, "6.0.0", "Replaces all users with those in the ACL file.")
+                                .help("")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::load)
                 .sub(
-                        named("log", -2, "6.0.0", "What was refused lately.")
+                        named("log", -2, "6.0.0", "Returns or clears the log of denied commands and failed logins.")
                                 .arguments("[operation(count:integer|RESET)]")
                                 .help("[<count> | RESET]")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclReports::log)
                 .sub(
-                        named("save", 2, "6.0.0", "Writes the users into their file.")
-                                .help("", "Write the users into their file.")
+                        named("save", 2, "6.0.0", "Writes all users to the ACL file.")
+                                .help("")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::save)
                 .sub(
-                        named("setuser", -3, "6.0.0", "Makes or changes a user.")
+                        named("setuser", -3, "6.0.0", "Creates a user or changes its rules.")
                                 .arguments("username [rule...]")
-                                .help("<username> <attribute> [<attribute> ...]", "Make a user, or change one.")
+                                .help("<username> <attribute> [<attribute> ...]")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         AclCommands::setUser)
                 .sub(
-                        named("users", 2, "6.0.0", "The names of all users.")
+                        named("users", 2, "6.0.0", "Returns the names of all users.")
                                 .help("")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         in -> users(in, User::name))
                 .sub(
-                        named("whoami", 2, "6.0.0", "The user of this connection.")
+                        named("whoami", 2, "6.0.0", "Returns the user of this connection.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE),

@@ -18,8 +18,8 @@ final class MemberUsers {
         }
     }
 
-    /// Rejects `nopass`. With `protected-mode`, a passwordless `default` user would also lock out the operator and
-    /// peers.
+    /// Rejects the ACL rule `nopass` on a replica set member that requires passwords. Besides opening access, a
+    /// passwordless `default` user would make `protected-mode` lock out the operator and the other data nodes.
     ///
     /// @throws ErrorReply if the rules would allow a passwordless login although a password is required now
     static void requireNoOpenLogin(Invocation in, String name, List<String> rules) {

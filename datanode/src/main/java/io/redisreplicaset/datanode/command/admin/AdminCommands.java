@@ -30,7 +30,7 @@ public final class AdminCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("info", -1, "1.0.0", "What the server knows of itself.")
+                .command("info", -1, "1.0.0", "Reports server state and statistics by section.")
                 .arguments("[section...]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
@@ -38,7 +38,7 @@ public final class AdminCommands {
                 .categories(Category.DANGEROUS)
                 .runs(AdminCommands::info));
         table.add(CommandGroup.SERVER
-                .command("dbsize", 1, "1.0.0", "How many keys the database has.")
+                .command("dbsize", 1, "1.0.0", "Counts the keys in the selected database.")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
@@ -61,20 +61,20 @@ public final class AdminCommands {
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::flushAll));
         table.add(CommandGroup.SERVER
-                .command("swapdb", 3, "4.0.0", "Lets two databases trade places.")
+                .command("swapdb", 3, "4.0.0", "Exchanges the contents of two databases.")
                 .arguments("index1:integer index2:integer")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::swapDb));
         table.add(CommandGroup.SERVER
-                .command("time", 1, "2.6.0", "The server's clock.")
+                .command("time", 1, "2.6.0", "Returns the server's Unix time in seconds and microseconds.")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
                 .runs(AdminCommands::time));
         table.add(CommandGroup.SERVER
-                .command("save", 1, "1.0.0", "Writes the data to disk; everyone waits.")
+                .command("save", 1, "1.0.0", "Writes an RDB file, blocking all clients until it is done.")
                 .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> {
@@ -82,18 +82,18 @@ public final class AdminCommands {
                     in.reply().ok();
                 }));
         table.add(CommandGroup.SERVER
-                .command("bgsave", -1, "1.0.0", "Writes the data to disk in the background.")
+                .command("bgsave", -1, "1.0.0", "Writes an RDB file in the background.")
                 .arguments("[SCHEDULE@3.2.2]")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(AdminCommands::bgSave));
         table.add(CommandGroup.SERVER
-                .command("bgrewriteaof", 1, "1.0.0", "Writes the append-only file anew, in the background.")
+                .command("bgrewriteaof", 1, "1.0.0", "Starts an AOF rewrite in the background.")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(in -> in.reply().simple(in.node().appendOnly().rewrite(in.isInTransaction()))));
         table.add(CommandGroup.SERVER
-                .command("lastsave", 1, "1.0.0", "When the data was last written to disk.")
+                .command("lastsave", 1, "1.0.0", "Returns the Unix time at which an RDB save last succeeded.")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
@@ -228,8 +228,8 @@ public final class AdminCommands {
             }
             in.node().scripts().endForShutdown();
         } else if (in.node().membership().isMember()) {
-            // Override NOW and NOSAVE: a master that skips the handover loses writes, and a voter that skips the save
-            // cannot prove that it kept its acknowledged writes.
+            // A replica set member ignores NOW and NOSAVE. A master that exits without handing over to a replica loses
+            // writes, and a node that exits without saving cannot prove that it kept the writes that it acknowledged.
             save = NodeControl.SaveOnExit.ALWAYS;
             now = false;
         }

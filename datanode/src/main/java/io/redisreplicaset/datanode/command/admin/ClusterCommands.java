@@ -19,7 +19,7 @@ import io.redisreplicaset.datanode.command.HelpText;
 /// CLUSTER and related commands. All return Redis's "cluster support disabled" error, by which clients detect a
 /// non-cluster server.
 final class ClusterCommands {
-    private static final String REFUSED = "Is refused: there is no cluster.";
+    private static final String REFUSED = "Not supported: this server has no cluster mode.";
     private static final CommandHandler REFUSE = _ -> {
         throw new ErrorReply("ERR This instance has cluster support disabled");
     };
@@ -50,7 +50,7 @@ final class ClusterCommands {
 
     private static CommandSpec cluster() {
         return CommandGroup.CLUSTER
-                .command("cluster", -2, "3.0.0", "There is none.")
+                .command("cluster", -2, "3.0.0", "Not supported: this server has no cluster mode.")
                 .sub(
                         named("addslots", -3, "3.0.0", REFUSED)
                                 .arguments("slot:integer...")

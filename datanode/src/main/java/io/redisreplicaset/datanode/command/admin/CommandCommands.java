@@ -35,31 +35,31 @@ final class CommandCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("command", -1, "2.8.13", "The commands of the server.")
-                .help("", "The facts of all commands.")
+                .command("command", -1, "2.8.13", "Returns the metadata of all commands.")
+                .help("")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(LOADING, STALE)
                 .categories(Category.CONNECTION)
                 .sub(
-                        named("count", 2, "2.8.13", "How many commands there are.")
+                        named("count", 2, "2.8.13", "Returns the number of commands.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(LOADING, STALE)
                                 .categories(Category.CONNECTION),
                         in -> in.reply().integer(in.commands().all().size()))
                 .sub(
-                        named("list", -2, "7.0.0", "The names of all commands, or of some.")
+                        named("list", -2, "7.0.0", "Lists command names, optionally filtered.")
                                 .arguments(
                                         "[FILTERBY=filterby(MODULE=module-name|ACLCAT=category|PATTERN=pattern:pattern)]")
-                                .help("", "Their names; FILTERBY MODULE, ACLCAT or PATTERN chooses some.")
+                                .help("", "Lists command names. FILTERBY MODULE, ACLCAT or PATTERN filters them.")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output_order")
                                 .flags(LOADING, STALE)
                                 .categories(Category.CONNECTION),
                         CommandCommands::list)
                 .sub(
-                        named("info", -2, "2.8.13", "The facts of some or all commands.")
+                        named("info", -2, "2.8.13", "Returns the metadata of the given commands, or of all.")
                                 .arguments("[command-name...]")
                                 .help("[<command-name> ...]")
                                 .complexity("O(N)")
@@ -68,7 +68,7 @@ final class CommandCommands {
                                 .categories(Category.CONNECTION),
                         CommandCommands::info)
                 .sub(
-                        named("docs", -2, "7.0.0", "The documentation of some or all commands.")
+                        named("docs", -2, "7.0.0", "Returns the documentation of the given commands, or of all.")
                                 .arguments("[command-name...]")
                                 .help("[<command-name> ...]")
                                 .complexity("O(N)")
@@ -77,15 +77,15 @@ final class CommandCommands {
                                 .categories(Category.CONNECTION),
                         CommandCommands::docs)
                 .sub(
-                        named("getkeys", -4, "2.8.13", "Which of the arguments are keys.")
+                        named("getkeys", -4, "2.8.13", "Returns the key arguments of a command.")
                                 .help("<full-command>")
                                 .complexity("O(N)")
                                 .flags(LOADING, STALE)
                                 .categories(Category.CONNECTION),
                         in -> getKeys(in, false))
                 .sub(
-                        named("getkeysandflags", -4, "7.0.0", "Which arguments are keys, and what becomes of each.")
-                                .help("<full-command>", "The same, with what becomes of each key.")
+                        named("getkeysandflags", -4, "7.0.0", "Returns the key arguments of a command, with their access flags.")
+                                .help("<full-command>")
                                 .complexity("O(N)")
                                 .flags(LOADING, STALE)
                                 .categories(Category.CONNECTION),

@@ -30,16 +30,16 @@ final class ConfigCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("config", -2, "2.0.0", "Settings.")
+                .command("config", -2, "2.0.0", "Reads and changes server settings.")
                 .sub(
-                        named("get", -3, "2.0.0", "The settings whose names match; there may be several patterns.")
+                        named("get", -3, "2.0.0", "Returns the settings whose names match any of the patterns.")
                                 .arguments("parameter(parameter)...")
                                 .help("<pattern>")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         ConfigCommands::get)
                 .sub(
-                        named("set", -4, "2.0.0", "Put settings in force, all or none.")
+                        named("set", -4, "2.0.0", "Changes one or more settings atomically.")
                                 .arguments("parameter_value(parameter value)...")
                                 .help("<directive> <value>")
                                 .complexity("O(N)")
@@ -48,13 +48,13 @@ final class ConfigCommands {
                                 .replicatesWhen(ConfigCommands::replicates),
                         ConfigCommands::set)
                 .sub(
-                        named("resetstat", 2, "2.0.0", "Set the counters of INFO to zero.")
+                        named("resetstat", 2, "2.0.0", "Resets the INFO counters.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         ConfigCommands::resetStat)
                 .sub(
-                        named("rewrite", 2, "2.8.0", "Write the settings in force into the configuration file.")
+                        named("rewrite", 2, "2.8.0", "Writes the current settings to the configuration file.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),

@@ -43,7 +43,7 @@ final class DebugCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("debug", -2, "1.0.0", "Looks inside the server; for tests.")
+                .command("debug", -2, "1.0.0", "Inspects the server and injects faults, for tests.")
                 .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, FOR_TEST_SCRIPTS)
                 .declaredBy(MemberDebug::declaration)
@@ -124,7 +124,7 @@ final class DebugCommands {
 
     private static boolean flag(Invocation in) {
         require(in, 3);
-        return in.whole(2, 0, 1, "ERR wanted 0 or 1") == 1;
+        return in.whole(2, 0, 1, "ERR argument must be 0 or 1") == 1;
     }
 
     private static void require(Invocation in, int count) {
@@ -234,7 +234,8 @@ final class DebugCommands {
         try {
             in.node().control().reload(save, flush, merge);
         } finally {
-            // A transaction's earlier writes are now in the replication stream, and WAIT must cover them.
+            // Inside MULTI, the reload has flushed the transaction's earlier writes to the replication stream. Advance
+            // the client's offset so that a later WAIT covers them.
             in.client().lastWriteOffset(in.node().replication().offset());
         }
         in.reply().ok();
@@ -247,7 +248,7 @@ final class DebugCommands {
         in.client().block(new BlockReason.ForDisk(in.node().appendOnly().reload()));
     }
 
-    /// DEBUG FAIL-SAVE: the substitute for tests that kill redis-server's forked save process.
+    /// DEBUG FAIL-SAVE: fails the running save. Redis's tests kill the forked child for this, but this server has none.
     private static void failSave(Invocation in) {
         in.node().snapshots().failOnRequest();
         in.reply().ok();
@@ -273,35 +274,35 @@ final class DebugCommands {
     private static void help(Invocation in) {
         HelpText.reply(in, """
                 AOF-FLUSH-SLEEP <microseconds>
-                    Pause between two writes to the append-only file.
+                    Delay each write to the AOF.
                 ASSERT
                     End the process at once, as a crash would.
                 CHANGE-REPL-ID
-                    Take a new replication id: no replica can resume.
+                    Generate a new replication id, so that no replica can do a partial sync.
                 CONFIG-REWRITE-FORCE-ALL
-                    CONFIG REWRITE, also of settings that have their usual values.
+                    CONFIG REWRITE, including settings that have their default values.
                 DIGEST
-                    A hash over all data.
+                    Return a hash of the entire data set.
                 DIGEST-VALUE <key> [<key> ...]
-                    A hash over the value of each key.
+                    Return a hash of each key's value.
                 ERROR <string>
-                    Reply with an error of these words.
+                    Reply with this text as an error.
                 FAIL-SAVE
-                    Let the save or rewrite that is running fail.
+                    Make the running RDB save or AOF rewrite fail.
                 LOADAOF
                     Drop the data and read it again from the append-only file.
                 LOG <message>
                     Write a line into the log.
                 REPLICATE <string>
-                    Send a command with its arguments to the replicas alone.
+                    Send a command with its arguments to the replicas only.
                 OBJECT <key>
-                    How a value is kept.
+                    Show a value's encoding, size and idle time.
                 OOM
                     The same as ASSERT.
                 PANIC
                     The same as ASSERT.
                 POPULATE <count> [<prefix>] [<size>]
-                    Make string keys.
+                    Create string keys.
                 PROTOCOL <type>
                     Reply with a value of a RESP type.
                 RELOAD [option ...]
@@ -309,17 +310,17 @@ final class DebugCommands {
                 SEGFAULT
                     The same as ASSERT.
                 SET-ACTIVE-EXPIRE <0|1>
-                    Whether keys are expired on their own.
+                    Enable or disable active expiry of keys.
                 QUICKLIST-PACKED-THRESHOLD <size>
-                    From which size on an element of a list has a row of its own; 0 for the default.
+                    Set the size at which a list element gets its own listpack; 0 for the default.
                 SET-SKIP-CHECKSUM-VALIDATION <0|1>
-                    Whether to read snapshots and what RESTORE is given though their checksums are wrong.
+                    Accept (1) or reject (0) RDB files and RESTORE payloads with wrong checksums.
                 SLEEP <seconds>
-                    Stand still.
+                    Block the main thread for this long.
                 PAUSE-CRON <0|1>
-                    Whether the work that is done by the clock rests.
+                    Pause (1) or resume (0) periodic tasks.
                 SET-DISABLE-DENY-SCRIPTS <0|1>
-                    Whether scripts may call DEBUG and CLIENT LIST.
+                    Allow (1) or deny (0) DEBUG and CLIENT LIST in scripts.
                 """);
     }
 }

@@ -29,51 +29,50 @@ final class LatencyCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("latency", -2, "2.8.13", "What clients had to wait for.")
+                .command("latency", -2, "2.8.13", "Reports latency spikes and command durations.")
                 .sub(
-                        named("doctor", 2, "2.8.13", "What the spikes may come from.")
-                                .help("", "What the spikes may come from, and what can be done.")
+                        named("doctor", 2, "2.8.13", "Summarizes latency spikes and suggests fixes.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         in -> in.reply().verbatim("txt", LatencyDoctor.report(in.node(), in.nowMillis())))
                 .sub(
-                        named("graph", 3, "2.8.13", "The spikes of one kind, drawn.")
+                        named("graph", 3, "2.8.13", "Draws the recent latency spikes of an event as text.")
                                 .arguments("event")
-                                .help("<event>", "The latest spikes of a kind, drawn.")
+                                .help("<event>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::graph)
                 .sub(
-                        named("history", 3, "2.8.13", "The latest spikes of one kind.")
+                        named("history", 3, "2.8.13", "Returns the recent latency spikes of an event, as Unix time and milliseconds.")
                                 .arguments("event")
-                                .help("<event>", "The latest spikes of a kind: Unix time and milliseconds.")
+                                .help("<event>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::history)
                 .sub(
-                        named("latest", 2, "2.8.13", "The latest spike of each kind.")
-                                .help("", "The latest spike of each kind, and the longest.")
+                        named("latest", 2, "2.8.13", "Returns the latest and the highest latency spike of each event.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::latest)
                 .sub(
-                        named("reset", -2, "2.8.13", "Forgets spikes.")
+                        named("reset", -2, "2.8.13", "Clears the latency spikes of the given events, or of all.")
                                 .arguments("[event...]")
-                                .help("[<event> ...]", "Forget all spikes, or those of some kinds.")
+                                .help("[<event> ...]")
                                 .complexity("O(1)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),
                         LatencyCommands::reset)
                 .sub(
-                        named("histogram", -2, "7.0.0", "How long commands took.")
+                        named("histogram", -2, "7.0.0", "Returns a cumulative latency histogram per command, in microseconds.")
                                 .arguments("['COMMAND'...]")
                                 .help(
-                                        "[COMMAND ...]",
-                                        "How many calls of each command took how long at most, in microseconds.")
+                                        "[COMMAND ...]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output", "request_policy:all_nodes", "response_policy:special")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE),

@@ -21,13 +21,13 @@ final class LatencyDoctor {
                     ? "No spike has reached latency-monitor-threshold since the monitoring began.\n"
                     : "The latency monitor is off. CONFIG SET latency-monitor-threshold <milliseconds> turns it on.\n";
         }
-        StringBuilder text = new StringBuilder("Spikes of latency:\n\n");
+        StringBuilder text = new StringBuilder("Latency spikes:\n\n");
         Set<String> advice = new LinkedHashSet<>();
         monitor.all().forEach((name, events) -> {
             text.append("- ").append(describe(name, events, nowMillis / 1000)).append('\n');
             advice.addAll(adviceFor(name, node));
         });
-        text.append("\nWhat may help:\n\n");
+        text.append("\nSuggestions:\n\n");
         advice.forEach(each -> text.append("- ").append(each).append('\n'));
         return text.toString();
     }
@@ -54,15 +54,14 @@ final class LatencyDoctor {
     private static List<String> adviceFor(String event, ServerContext node) {
         return switch (event) {
             case LatencyMonitor.EXPIRY ->
-                List.of("Many keys expire at the same moment. Give them times that are a little apart.");
+                List.of("Many keys expire at the same moment. Add random jitter to their TTLs.");
             case LatencyMonitor.EVICTION ->
                 List.of(
-                        "Much had to be evicted at once. Look for writes of large values, or for a maxmemory that was lowered,"
+                        "A lot of data had to be evicted at once. Look for writes of large values, or for" + " a maxmemory that was lowered,"
                                 + " and see maxmemory-eviction-tenacity.");
             case "fast-command" ->
                 List.of(
-                        "Even commands that do little took long: the process did not get the processor, or its memory was"
-                                + " swapped out. Look at the load of the machine, at the limits of the container, and at its neighbours.");
+                        "Even fast commands were slow: the process was starved of CPU, or its memory was " + "swapped out. Check the machine's load, the container's limits and other " + "workloads on the machine.");
             default -> List.of(slowLogAdvice(node));
         };
     }
@@ -71,10 +70,9 @@ final class LatencyDoctor {
         long slowMicros = node.settings().whole(Directives.SLOWLOG_SLOWER_THAN_MICROS);
         long thresholdMillis = node.settings().whole(Directives.LATENCY_THRESHOLD_MILLIS);
         if (slowMicros < 0 || slowMicros / 1000 > thresholdMillis) {
-            return "Commands took long, and the slow log does not show which: CONFIG SET slowlog-log-slower-than "
+            return "Commands were slow, but the slow log may miss them. Run CONFIG SET " + "slowlog-log-slower-than "
                     + Math.max(1, thresholdMillis) * 1000 + ".";
         }
-        return "SLOWLOG GET shows which commands took long. Ask for less at once: SCAN in the place of KEYS, a part of a"
-                + " large value in the place of all.";
+        return "SLOWLOG GET shows which commands were slow. Request less at once: use SCAN " + "instead of KEYS, and read large values in parts.";
     }
 }

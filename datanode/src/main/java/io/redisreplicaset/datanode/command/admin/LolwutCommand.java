@@ -19,7 +19,7 @@ final class LolwutCommand {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("lolwut", -1, "5.0.0", "A picture, and the version of the server.")
+                .command("lolwut", -1, "5.0.0", "Prints ASCII art and the server version.")
                 .arguments("[VERSION=version:integer]")
                 .flags(READONLY, FAST)
                 .runs(LolwutCommand::run));

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class MemberDebug {
     private MemberDebug() {}
 
-    /// A replica set member replicates DEBUG POPULATE, so it is checked as a write and needs a writable master.
+    /// Makes DEBUG POPULATE count as a write on a replica set member, where it is replicated and so needs a
+    /// writable master. An empty set of flags means "a write"; null keeps DEBUG's usual flags.
     static @Nullable Set<ScriptFlag> declaration(ServerContext node, Request request) {
         return node.membership().isMember() && request.is(1, "populate") ? Set.of() : null;
     }

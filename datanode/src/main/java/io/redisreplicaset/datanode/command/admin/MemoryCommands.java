@@ -21,10 +21,10 @@ final class MemoryCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("memory", -2, "4.0.0", "What keys cost in memory.")
+                .command("memory", -2, "4.0.0", "Reports the memory usage of keys and of the server.")
                 .sub(
-                        named("doctor", 2, "4.0.0", "What is odd about the use of memory.")
-                                .help("", "What is odd about the memory of the node, and what can be done.")
+                        named("doctor", 2, "4.0.0", "Diagnoses memory problems and suggests fixes.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints(
                                         "nondeterministic_output",
@@ -32,7 +32,7 @@ final class MemoryCommands {
                                         "response_policy:special"),
                         in -> in.reply().verbatim("txt", MemoryDoctor.report(in.node())))
                 .sub(
-                        named("malloc-stats", 2, "4.0.0", "What the allocator knows of itself.")
+                        named("malloc-stats", 2, "4.0.0", "Reports the allocated, active and resident bytes.")
                                 .help("")
                                 .hints(
                                         "nondeterministic_output",
@@ -41,13 +41,13 @@ final class MemoryCommands {
                         in -> in.reply()
                                 .verbatim("txt", allocator(in.node().control().memory())))
                 .sub(
-                        named("purge", 2, "4.0.0", "Gives free memory back.")
-                                .help("", "Close holes between the data now, and give what is free back to the system.")
+                        named("purge", 2, "4.0.0", "Starts defragmentation, which returns free memory to the OS.")
+                                .help("")
                                 .hints("request_policy:all_shards", "response_policy:all_succeeded"),
                         MemoryCommands::purge)
                 .sub(
-                        named("stats", 2, "4.0.0", "Where the memory has gone.")
-                                .help("", "Where the memory of the node has gone, in bytes.")
+                        named("stats", 2, "4.0.0", "Returns a breakdown of the server's memory usage, in bytes.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints(
                                         "nondeterministic_output",
@@ -55,9 +55,9 @@ final class MemoryCommands {
                                         "response_policy:special"),
                         MemoryStats::reply)
                 .sub(
-                        named("usage", -3, "4.0.0", "Bytes that a key and its value take.")
+                        named("usage", -3, "4.0.0", "Returns the bytes of memory that a key and its value use.")
                                 .arguments("key [SAMPLES=count:integer]")
-                                .help("<key> [SAMPLES <count>]", "Bytes of memory that a key and its value take.")
+                                .help("<key> [SAMPLES <count>]")
                                 .complexity("O(N)")
                                 .flags(READONLY)
                                 .key(2, KeyUse.INSPECTS),

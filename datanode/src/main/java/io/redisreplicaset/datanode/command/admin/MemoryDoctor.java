@@ -10,7 +10,7 @@ import java.util.List;
 final class MemoryDoctor {
     private static final long MB = 1024L * 1024;
 
-    /// Below this memory usage the ratios are not meaningful.
+    /// MEMORY DOCTOR gives no diagnosis below this memory usage, where peak and fragmentation ratios mean little.
     private static final long MIN_USED = 5 * MB;
 
     private static final long MIN_WASTE = 10 * MB;
@@ -28,9 +28,9 @@ final class MemoryDoctor {
         }
         List<String> findings = findings(facts, node);
         if (findings.isEmpty()) {
-            return "Nothing is odd about the use of memory.\n";
+            return "No memory problems found.\n";
         }
-        StringBuilder text = new StringBuilder("What is odd about the use of memory:\n\n");
+        StringBuilder text = new StringBuilder("Memory problems:\n\n");
         findings.forEach(finding -> text.append("- ").append(finding).append('\n'));
         return text.toString();
     }
@@ -39,34 +39,32 @@ final class MemoryDoctor {
         List<String> findings = new ArrayList<>();
         if (node.stats().isInExcess()) {
             findings.add("The node is full: it uses " + facts.used() / MB
-                    + " MB, and maxmemory leaves no room for more. Its policy is "
+                    + " MB and has reached maxmemory. Its eviction policy is "
                     + node.settings().get(Directives.MAX_MEMORY_POLICY)
-                    + "; where that finds no key to remove, writes get -OOM.");
+                    + "; if that finds no key to evict, writes get -OOM.");
         }
         if (MemoryUsage.ratio(facts.peak(), facts.used()) > HIGH_PEAK_RATIO) {
             findings.add("At its peak the node used " + facts.peak() / MB + " MB, and now " + facts.used() / MB
-                    + " MB. What is free goes back to the system by and by, while no snapshot runs.");
+                    + " MB. Free memory is returned to the OS gradually while no snapshot is running.");
         }
         if (isWaste(facts.active(), facts.allocated())) {
-            findings.add("Between the data are holes of " + (facts.active() - facts.allocated()) / MB
-                    + " MB, which deleted and replaced values have left. The node closes them while it has time;"
-                    + " MEMORY PURGE begins at once.");
+            findings.add("Fragmentation wastes " + (facts.active() - facts.allocated()) / MB
+                    + " MB, left by deleted and replaced values. The node defragments in the " + "background; MEMORY PURGE starts that now.");
         }
         if (isWaste(facts.resident(), facts.active())) {
             findings.add(
-                    (facts.resident() - facts.active()) / MB + " MB are free, and not given back to the system yet.");
+                    (facts.resident() - facts.active()) / MB + " MB are free but not yet returned to the OS.");
         }
         if (facts.replicas() > MIN_WASTE) {
-            findings.add("Replicas have yet to take " + facts.replicas() / MB
+            findings.add("Replica output buffers hold " + facts.replicas() / MB
                     + " MB beyond the backlog: INFO replication shows which of them lags.");
         }
         if (facts.clients() / Math.max(1, node.clients().size()) > HIGH_CLIENT_BYTES) {
-            findings.add("Clients have yet to take " + facts.clients() / MB
-                    + " MB of replies and messages: CLIENT LIST shows which of them (omem).");
+            findings.add("Client buffers hold " + facts.clients() / MB
+                    + " MB of replies and messages: CLIENT LIST shows the amount per client (omem).");
         }
         if (node.scripts().cache().size() > MANY_SCRIPTS) {
-            findings.add(node.scripts().cache().size() + " scripts are kept. Write one script with KEYS and ARGV in the"
-                    + " place of many that differ in a word.");
+            findings.add(node.scripts().cache().size() + " scripts are cached. Pass values through KEYS and ARGV instead of generating a " + "script for each call.");
         }
         return findings;
     }

@@ -17,28 +17,28 @@ final class ModuleCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("module", -2, "4.0.0", "Extensions of the server; there are none.")
+                .command("module", -2, "4.0.0", "Module commands; this server cannot load modules.")
                 .sub(
-                        named("list", 2, "4.0.0", "The modules that are loaded: none.")
-                                .help("", "The modules that are loaded: none, since this server can't load any.")
+                        named("list", 2, "4.0.0", "Returns an empty list, because this server cannot load modules.")
+                                .help("")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output_order")
                                 .flags(ADMIN, NOSCRIPT),
                         in -> in.reply().array(0))
                 .sub(
-                        named("load", -3, "4.0.0", "Is refused: this server can't load modules.")
+                        named("load", -3, "4.0.0", "Not supported: this server cannot load modules.")
                                 .arguments("path [arg...]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
                         ModuleCommands::refuse)
                 .sub(
-                        named("loadex", -3, "7.0.0", "Is refused: this server can't load modules.")
+                        named("loadex", -3, "7.0.0", "Not supported: this server cannot load modules.")
                                 .arguments("path [CONFIG=configs(name value)...!] [ARGS=args(arg)...]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
                         ModuleCommands::refuse)
                 .sub(
-                        named("unload", 3, "4.0.0", "Is refused: this server can't load modules.")
+                        named("unload", 3, "4.0.0", "Not supported: this server cannot load modules.")
                                 .arguments("name")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING),
@@ -48,6 +48,6 @@ final class ModuleCommands {
     }
 
     private static void refuse(Invocation in) {
-        throw new ErrorReply("ERR This server can't load modules: they are made for the memory of redis-server");
+        throw new ErrorReply("ERR This server can't load modules: they depend on the internals of redis-server");
     }
 }

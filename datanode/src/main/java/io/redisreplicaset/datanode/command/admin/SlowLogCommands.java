@@ -21,13 +21,13 @@ final class SlowLogCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("slowlog", -2, "2.2.12", "Commands that took long.")
+                .command("slowlog", -2, "2.2.12", "Reads and clears the slow log.")
                 .sub(
                         named(
                                         "get",
                                         -2,
                                         "2.2.12",
-                                        "The latest slow commands: id, time, microseconds, arguments, client.")
+                                        "Returns the latest slow commands: id, time, microseconds, arguments, client.")
                                 .arguments("[count:integer]")
                                 .help("[<count>]")
                                 .complexity("O(N)")
@@ -35,15 +35,15 @@ final class SlowLogCommands {
                                 .flags(ADMIN, LOADING, STALE),
                         SlowLogCommands::get)
                 .sub(
-                        named("len", 2, "2.2.12", "How many slow commands are kept.")
-                                .help("", "How many are kept.")
+                        named("len", 2, "2.2.12", "Counts the slow log entries.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints("request_policy:all_nodes", "response_policy:agg_sum", "nondeterministic_output")
                                 .flags(ADMIN, LOADING, STALE),
                         in -> in.reply().integer(in.node().slowLog().size()))
                 .sub(
-                        named("reset", 2, "2.2.12", "Forgets the slow commands.")
-                                .help("", "Forget them.")
+                        named("reset", 2, "2.2.12", "Empties the slow log.")
+                                .help("")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
                                 .flags(ADMIN, LOADING, STALE),

@@ -35,7 +35,7 @@ public final class AllCommands {
 
     private AllCommands() {}
 
-    /// A new table, with counters of its own.
+    /// Builds a new table of all commands. Each table has its own `INFO commandstats` counters.
     public static CommandTable table() {
         CommandTable table = new CommandTable();
         AclCommands.register(table);

@@ -25,7 +25,7 @@ public final class BitCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.BITMAP
-                .command("getbit", 3, "2.2.0", "One bit of a string.")
+                .command("getbit", 3, "2.2.0", "Returns one bit of a string.")
                 .arguments("key offset:integer")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)

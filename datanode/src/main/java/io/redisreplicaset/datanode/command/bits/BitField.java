@@ -10,7 +10,7 @@ record BitField(boolean isSigned, int bits) {
         WRAP,
         /// Saturates at the field's minimum or maximum.
         SAT,
-        /// Nothing is written.
+        /// On overflow the field is left unchanged, and the operation returns null.
         FAIL
     }
 
@@ -67,8 +67,9 @@ record BitField(boolean isSigned, int bits) {
         };
     }
 
-    /// As in Redis, a number so negative that the subtraction overflows 64 bits counts as too large. Replication to or
-    /// from Redis must produce identical data.
+    /// Whether `number + added` exceeds the maximum of a signed field. Reproduces a Redis quirk, so that
+    /// replication to or from Redis gives identical data: if `max() - number` overflows, a very negative number
+    /// counts as too large.
     private boolean isAbove(long number, long added) {
         boolean isPossible = bits < 64 || (number >= 0 && added > 0);
         return number > max() || (isPossible && added > max() - number);

@@ -54,7 +54,7 @@ final class BitFieldCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.BITMAP
-                .command("bitfield", -2, "3.2.0", "Reads, sets and adds to numbers of any width.")
+                .command("bitfield", -2, "3.2.0", "Reads, sets and increments integers of any bit width in a string.")
                 .arguments("""
                         key
                         [operation(GET=encoding_offset(encoding offset:integer)|write([OVERFLOW=wrap_sat_fail(WRAP|
@@ -68,7 +68,7 @@ final class BitFieldCommands {
                 .keyUseBy(BitFieldCommands::keyUse)
                 .runs(in -> run(in, true)));
         table.add(CommandGroup.BITMAP
-                .command("bitfield_ro", -2, "6.0.0", "Reads numbers of any width.")
+                .command("bitfield_ro", -2, "6.0.0", "Reads integers of any bit width from a string.")
                 .arguments("key [GET=encoding_offset(encoding offset:integer)...!]")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -179,7 +179,8 @@ final class BitFieldCommands {
         for (Step step : steps) {
             changes += execute(in, key, step) ? 1 : 0;
         }
-        // Also propagate if the string grew but every operation failed. Redis does not, so its replicas diverge.
+        // Growing the string counts as a change even if no field changed, so that it is replicated. Redis omits this
+        // when every operation fails, and its replicas then diverge.
         if (changes > 0 || grows) {
             in.touched(1);
             in.event(KeyspaceEvents.STRING, "setbit", 1);
@@ -223,7 +224,7 @@ final class BitFieldCommands {
         return window;
     }
 
-    /// A request of nothing but GET and OVERFLOW only reads.
+    /// The key access that a BITFIELD request needs: read-only if it has only GET and OVERFLOW operations.
     private static KeyUse keyUse(Request request) {
         int i = 2;
         while (i < request.count()) {

@@ -15,7 +15,7 @@ final class BitParts {
 
     BitParts(StoredString string) {
         this.string = string;
-        // A multiple of 8 bytes, and at least 8.
+        // The buffer is read as longs, so round its size up to a non-zero multiple of 8 bytes.
         this.part = new byte[Math.min(PART_BYTES, (string.length() | 7) + 1)];
     }
 

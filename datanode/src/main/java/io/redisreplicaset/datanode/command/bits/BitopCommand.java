@@ -34,7 +34,7 @@ final class BitopCommand {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.BITMAP
-                .command("bitop", -4, "2.6.0", "Combines the bits of strings, and keeps the result.")
+                .command("bitop", -4, "2.6.0", "Stores the bitwise AND, OR, XOR or NOT of strings.")
                 .arguments("operation destkey:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)

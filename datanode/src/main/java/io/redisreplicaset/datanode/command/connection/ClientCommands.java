@@ -36,35 +36,35 @@ final class ClientCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.CONNECTION
-                .command("client", -2, "2.4.0", "Connections and who is behind them.")
+                .command("client", -2, "2.4.0", "Inspects and manages client connections.")
                 .sub(
-                        named("caching", 3, "6.0.0", "Whether this client keeps a copy of what the next command reads.")
+                        named("caching", 3, "6.0.0", "Turns key tracking on or off for the next command.")
                                 .arguments("mode(YES|NO)")
                                 .help("(YES|NO)")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         TrackingCommands::caching)
                 .sub(
-                        named("getredir", 2, "6.0.0", "Which connection is told of changes in its place.")
+                        named("getredir", 2, "6.0.0", "Returns the id of the client that receives this connection's invalidations.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         in -> in.reply().integer(Tracking.redirectOf(in.client().tracking())))
                 .sub(
-                        named("getname", 2, "2.6.9", "The name of this connection.")
+                        named("getname", 2, "2.6.9", "Returns this connection's name.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::getName)
                 .sub(
-                        named("id", 2, "5.0.0", "The id of this connection.")
-                                .help("", "Its id.")
+                        named("id", 2, "5.0.0", "Returns this connection's id.")
+                                .help("")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         in -> in.reply().integer(in.client().id()))
                 .sub(
-                        named("info", 2, "6.2.0", "This connection's line of CLIENT LIST.")
-                                .help("", "Its line of LIST.")
+                        named("info", 2, "6.2.0", "Returns this connection's line of CLIENT LIST.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
@@ -74,20 +74,20 @@ final class ClientCommands {
                                         "kill",
                                         -3,
                                         "2.4.0",
-                                        "Close all connections that every option fits: ID, TYPE, ADDR, LADDR, USER, SKIPME.")
+                                        "Closes the connections that match all filters: ID, TYPE, ADDR, LADDR, USER, SKIPME.")
                                 .arguments("""
                                 filter('ip:port'~2.8.12|new-format([ID=client-id:integer@2.8.12]|
                                     [TYPE=normal_master_slave_pubsub(normal=normal:token|master=master:token@3.2.0|
                                     slave=slave:token|replica=replica:token@5.0.0|pubsub=pubsub:token)@2.8.12]|
                                     [USER=username]|[ADDR='ip:port']|[LADDR='ip:port'@6.2.0]|[SKIPME='yes/no'])...)
                                 """)
-                                .help("<ip:port>", "Close the connection from an address.")
+                                .help("<ip:port>", "Closes the connection from an address.")
                                 .help("<option> <value> [<option> <value> [...]]")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::kill)
                 .sub(
-                        named("list", -2, "2.4.0", "A line for each connection; TYPE or ID chooses some.")
+                        named("list", -2, "2.4.0", "Returns one line per connection, optionally filtered by TYPE or ID.")
                                 .arguments("""
                                 [TYPE=normal_master_replica_pubsub(normal=normal:token|master=master:token|
                                     replica=replica:token|pubsub=pubsub:token)@5.0.0]
@@ -99,34 +99,34 @@ final class ClientCommands {
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS, FOR_TEST_SCRIPTS),
                         ClientCommands::list)
                 .sub(
-                        named("unpause", 2, "6.2.0", "Let go the requests that PAUSE holds back.")
+                        named("unpause", 2, "6.2.0", "Ends a CLIENT PAUSE early.")
                                 .help("")
                                 .complexity("O(N)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::unpause)
                 .sub(
-                        named("pause", -3, "2.9.50", "Hold requests back for so many milliseconds.")
+                        named("pause", -3, "2.9.50", "Postpones all requests, or only writes, for a number of milliseconds.")
                                 .arguments("timeout:integer [mode(WRITE|ALL)@6.2.0]")
                                 .help("<timeout> [WRITE|ALL]")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::pause)
                 .sub(
-                        named("reply", 3, "3.2.0", "Whether replies are sent.")
+                        named("reply", 3, "3.2.0", "Turns replies to this connection on or off, or skips the next one.")
                                 .arguments("on_off_skip(ON|OFF|SKIP)")
                                 .help("(ON|OFF|SKIP)")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::reply)
                 .sub(
-                        named("setname", 3, "2.6.9", "Give this connection a name.")
+                        named("setname", 3, "2.6.9", "Names this connection.")
                                 .arguments("connection-name")
                                 .help("<name>")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::setName)
                 .sub(
-                        named("unblock", -3, "5.0.0", "End the wait of a client that a command blocks.")
+                        named("unblock", -3, "5.0.0", "Wakes a client that is waiting in a blocking command.")
                                 .arguments("client-id:integer [timeout_error(TIMEOUT|ERROR)]")
                                 .help("<clientid> [TIMEOUT|ERROR]")
                                 .complexity("O(log N)")
@@ -137,7 +137,7 @@ final class ClientCommands {
                                         "tracking",
                                         -3,
                                         "6.0.0",
-                                        "Whether to tell this client when values change that it keeps copies of.")
+                                        "Turns invalidation messages for client-side caching on or off.")
                                 .arguments("""
                                 status(ON|OFF) [REDIRECT=client-id:integer] [PREFIX=prefix...!] [BCAST=BCAST:token]
                                 [OPTIN=OPTIN:token] [OPTOUT=OPTOUT:token] [NOLOOP=NOLOOP:token]
@@ -148,8 +148,8 @@ final class ClientCommands {
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         TrackingCommands::tracking)
                 .sub(
-                        named("trackinginfo", 2, "6.2.0", "What this client has asked for by CLIENT TRACKING.")
-                                .help("", "What it has asked for by TRACKING.")
+                        named("trackinginfo", 2, "6.2.0", "Returns this connection's CLIENT TRACKING options.")
+                                .help("")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         TrackingCommands::info)
@@ -158,14 +158,14 @@ final class ClientCommands {
                                         "no-evict",
                                         3,
                                         "7.0.0",
-                                        "Whether this client is spared where others are closed for their memory.")
+                                        "Sets whether this connection is exempt from client eviction.")
                                 .arguments("enabled(ON|OFF)")
                                 .help("(ON|OFF)")
                                 .complexity("O(1)")
                                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::noEvict)
                 .sub(
-                        named("setinfo", 4, "2.4.0", "What library this client is.")
+                        named("setinfo", 4, "2.4.0", "Records the name or version of the client library.")
                                 .help("(LIB-NAME|LIB-VER) <value>")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::setInfo)
@@ -174,7 +174,7 @@ final class ClientCommands {
                                         "no-touch",
                                         3,
                                         "2.4.0",
-                                        "Whether its commands leave the time of the last use of keys as it is.")
+                                        "Sets whether this connection's commands leave the LRU/LFU data of keys unchanged.")
                                 .help("(ON|OFF)")
                                 .flags(NOSCRIPT, LOADING, STALE, STEERS),
                         ClientCommands::noTouch)
@@ -272,7 +272,8 @@ final class ClientCommands {
             in.reply().ok();
             return;
         }
-        // `rrs local` simulates a network partition by killing control connections by id.
+        // Internal connections can be killed only by id and from loopback. The `rrs local` tool does that to simulate a
+        // network partition.
         boolean mayKillControlLink = in.is(2, "id") && in.client().connection().isLoopback();
         Predicate<Client> wanted = client -> mayKillControlLink || !isControlLink(client);
         boolean sparesMe = true;
@@ -337,7 +338,8 @@ final class ClientCommands {
         return killed;
     }
 
-    /// The operator's connections and the peers' heartbeats. Closing them would make a healthy master look dead.
+    /// Whether this is the operator's connection or another data node's heartbeat connection. CLIENT KILL skips
+    /// these, because closing them would make a healthy master look dead.
     private static boolean isControlLink(Client client) {
         return client.isControl() && client.kind() == Client.Kind.NORMAL;
     }

@@ -30,32 +30,32 @@ public final class ConnectionCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.CONNECTION
-                .command("ping", -1, "1.0.0", "Says PONG, or the argument.")
+                .command("ping", -1, "1.0.0", "Returns PONG, or the argument if given.")
                 .arguments("[message]")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                 .flags(FAST, FRAMES_HISTORY, SUBSCRIBED, TELLS_HEALTH)
                 .runs(ConnectionCommands::ping));
         table.add(CommandGroup.CONNECTION
-                .command("echo", 2, "1.0.0", "Says the argument.")
+                .command("echo", 2, "1.0.0", "Returns the argument.")
                 .arguments("message")
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST)
                 .runs(in -> in.reply().bulk(in.bytes(1))));
         table.add(CommandGroup.CONNECTION
-                .command("select", 2, "1.0.0", "Chooses the database.")
+                .command("select", 2, "1.0.0", "Switches this connection to another database.")
                 .arguments("index:integer")
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST, FRAMES_HISTORY)
                 .runs(ConnectionCommands::select));
         table.add(CommandGroup.CONNECTION
-                .command("auth", -2, "1.0.0", "Gives the password.")
+                .command("auth", -2, "1.0.0", "Logs in with a password, or with a user name and password.")
                 .arguments("[username@6.0.0] password")
                 .complexity("O(N)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::auth));
         table.add(CommandGroup.CONNECTION
-                .command("hello", -1, "6.0.0", "Chooses the protocol, and tells about the server.")
+                .command("hello", -1, "6.0.0", "Selects the RESP version and returns server information.")
                 .arguments(
                         "[arguments(protover:integer [AUTH=username_password(username password)] [SETNAME=clientname])]")
                 .complexity("O(1)")
@@ -70,7 +70,7 @@ public final class ConnectionCommands {
                     in.client().closeAfterReply();
                 }));
         table.add(CommandGroup.CONNECTION
-                .command("reset", 1, "6.2.0", "Makes the connection like new.")
+                .command("reset", 1, "6.2.0", "Restores the initial state of this connection.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, TRANSACTION, SUBSCRIBED)
                 .runs(ConnectionCommands::reset));

@@ -11,7 +11,7 @@ import io.redisreplicaset.datanode.login.LoginChallenge;
 /// Challenge-response authentication for internal users: `AUTH <user> HELLO-1 <nonce>`, then `AUTH <user> PROOF-1
 /// <proof>`. For manual access, use `AUTH replicaset <password>`.
 final class InternalAuthCommand {
-    /// AUTH, the user, the step and its argument: one more argument than any standard Redis AUTH.
+    /// The length of an internal login, `AUTH <user> <step> <argument>`. No standard Redis AUTH has this many words.
     private static final int WORDS = 4;
 
     private InternalAuthCommand() {}
@@ -25,14 +25,14 @@ final class InternalAuthCommand {
             case LoginCall.HELLO -> hello(in, password);
             case LoginCall.PROOF -> proof(in);
             // Do not echo the arguments: they may be a password that contains a space.
-            default -> throw new ErrorReply("ERR AUTH replicaset: wanted HELLO-1 or PROOF-1, got another word");
+            default -> throw new ErrorReply("ERR AUTH replicaset: expected HELLO-1 or PROOF-1 after the user name");
         }
     }
 
     private static void hello(Invocation in, InternalPassword password) {
         String nonce = in.text(3);
         if (!InternalPassword.isNonce(nonce)) {
-            throw new ErrorReply("ERR AUTH replicaset HELLO-1: wanted a nonce of 32 hex digits, got another word");
+            throw new ErrorReply("ERR AUTH replicaset HELLO-1: the nonce must be 32 hex digits");
         }
         Connection connection = in.client().connection();
         LoginChallenge challenge =
@@ -44,7 +44,7 @@ final class InternalAuthCommand {
     private static void proof(Invocation in) {
         LoginChallenge challenge = in.client().takeChallenge();
         if (challenge == null || !challenge.verify(in.bytes(3))) {
-            throw new ErrorReply("WRONGPASS this does not prove the password of the set");
+            throw new ErrorReply("WRONGPASS invalid proof of the set's internal password");
         }
         in.client().loggedIn(challenge.user().user());
         in.reply().ok();

@@ -52,9 +52,8 @@ record GeoCell(long column, long row, int steps) {
 
     /// The cell at the given column and row offset, wrapping around at the map's edges.
     ///
-    /// A point exactly on the outer edge has an out-of-range column or row, as do its neighbours along that edge. A
-    /// search from there deliberately misses the same members as Redis, so that replicas of either store the same
-    /// result.
+    /// A point exactly on the map's edge has an out-of-range column or row, so a search from it can miss members.
+    /// Redis has the same flaw. It is kept so that a replicated search stores the same result on both servers.
     GeoCell neighbour(int east, int north) {
         return new GeoCell(moved(column, east), moved(row, north), steps);
     }

@@ -25,7 +25,7 @@ final class GeoSearchCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.GEO
-                .command("geosearch", -7, "6.2.0", "Members that lie in a circle or a box.")
+                .command("geosearch", -7, "6.2.0", "Finds the members inside a circle or a box.")
                 .arguments("""
                         key from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
                         by(circle(BYRADIUS=radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token))|
@@ -38,7 +38,7 @@ final class GeoSearchCommands {
                 .key(KeyUse.READS)
                 .runs(in -> search(in, 1, GeoQuery.Kind.BY_OPTIONS, false)));
         table.add(CommandGroup.GEO
-                .command("geosearchstore", -8, "6.2.0", "Keeps what GEOSEARCH finds.")
+                .command("geosearchstore", -8, "6.2.0", "Stores the result of a GEOSEARCH in a key.")
                 .arguments("""
                         destination:key source:key1
                         from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
@@ -53,7 +53,7 @@ final class GeoSearchCommands {
                 .key(2, KeyUse.READS)
                 .runs(in -> search(in, 2, GeoQuery.Kind.BY_OPTIONS_TO_KEY, true)));
         table.add(CommandGroup.GEO
-                .command("georadius", -6, "3.2.0", "Members near a place.")
+                .command("georadius", -6, "3.2.0", "Finds the members within a radius of a point, and optionally stores them.")
                 .arguments("""
                         key longitude:double latitude:double radius:double
                         unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
@@ -68,7 +68,7 @@ final class GeoSearchCommands {
                 .keys(destination("storedist", 6))
                 .runs(around(GeoQuery.Kind.AROUND_POINT, true)));
         table.add(CommandGroup.GEO
-                .command("georadius_ro", -6, "3.2.10", "Members near a place.")
+                .command("georadius_ro", -6, "3.2.10", "Finds the members within a radius of a point.")
                 .arguments("""
                         key longitude:double latitude:double radius:double
                         unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
@@ -80,7 +80,7 @@ final class GeoSearchCommands {
                 .key(KeyUse.READS)
                 .runs(around(GeoQuery.Kind.AROUND_POINT, false)));
         table.add(CommandGroup.GEO
-                .command("georadiusbymember", -5, "3.2.0", "Members near another member.")
+                .command("georadiusbymember", -5, "3.2.0", "Finds the members within a radius of a member, and optionally stores them.")
                 .arguments("""
                         key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
                         [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)] [STORE=key:key1]
@@ -94,7 +94,7 @@ final class GeoSearchCommands {
                 .keys(destination("storedist", 5))
                 .runs(around(GeoQuery.Kind.AROUND_MEMBER, true)));
         table.add(CommandGroup.GEO
-                .command("georadiusbymember_ro", -5, "3.2.10", "Members near another member.")
+                .command("georadiusbymember_ro", -5, "3.2.10", "Finds the members within a radius of a member.")
                 .arguments("""
                         key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
                         [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)]

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The area of a geo search: a circle or a box around a point. Lengths are in metres.
 sealed interface GeoShape {
-    /// Half the width of the map.
+    /// Half the width of the Web Mercator world map, which is half the length of the equator.
     double MAP_METRES = 20037726.37;
 
     GeoPoint centre();
@@ -97,7 +97,8 @@ sealed interface GeoShape {
         return cells;
     }
 
-    /// Skips a repeated cell: in a coarse grid, opposite neighbours wrap around to the same cell.
+    /// Adds a neighbouring cell if the search area reaches it. Skips a repeat of the previous cell: in a coarse
+    /// grid, opposite neighbours wrap around to the same cell.
     private static void add(List<GeoCell> cells, boolean isReached, GeoCell cell) {
         if (isReached && !cells.getLast().equals(cell)) {
             cells.add(cell);
@@ -113,7 +114,7 @@ sealed interface GeoShape {
         for (double metres = reach(); metres < MAP_METRES; metres *= 2) {
             steps++;
         }
-        // Cells are narrower towards the poles.
+        // Geohash cells get narrower towards the poles, so use a coarser precision there.
         double latitude = Math.abs(centre().latitude());
         steps -= latitude > 80 ? 2 : latitude > 66 ? 1 : 0;
         return Math.clamp(steps, 1, GeoCell.MAX_STEPS);
@@ -124,7 +125,7 @@ sealed interface GeoShape {
         static Edges of(GeoShape shape) {
             GeoPoint centre = shape.centre();
             double up = GeoPoint.degrees(shape.halfHeight() / GeoPoint.EARTH_RADIUS_METRES);
-            // A degree of longitude is shortest at the end that is nearer to a pole.
+            // Compute the width in degrees at the edge nearer to the pole, where a degree of longitude is shortest.
             double narrowest = centre.latitude() + (centre.latitude() < 0 ? -up : up);
             double aside = GeoPoint.degrees(
                     shape.halfWidth() / GeoPoint.EARTH_RADIUS_METRES / StrictMath.cos(GeoPoint.radians(narrowest)));

@@ -21,7 +21,7 @@ import java.util.Locale;
 ///
 /// @see <a href="https://redis.io/docs/latest/commands/hexpire/">HEXPIRE</a>
 final class FieldExpiryCommands {
-    // The per-field reply codes.
+    // The reply code for a hash field that does not exist. The other per-field reply codes follow.
     private static final int NO_FIELD = -2;
     private static final int NO_TTL = -1;
     private static final int NOT_ALLOWED = 0;
@@ -32,14 +32,14 @@ final class FieldExpiryCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.HASH
-                .command("hexpire", -6, "7.4.0", "Gives fields a time to live in seconds.")
+                .command("hexpire", -6, "7.4.0", "Sets the TTL of hash fields in seconds.")
                 .arguments("key seconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.EX)));
         table.add(CommandGroup.HASH
-                .command("hpexpire", -6, "7.4.0", "Gives fields a time to live in milliseconds.")
+                .command("hpexpire", -6, "7.4.0", "Sets the TTL of hash fields in milliseconds.")
                 .arguments(
                         "key milliseconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
@@ -47,7 +47,7 @@ final class FieldExpiryCommands {
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.PX)));
         table.add(CommandGroup.HASH
-                .command("hexpireat", -6, "7.4.0", "Lets fields expire at a Unix time in seconds.")
+                .command("hexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in seconds.")
                 .arguments("""
                         key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)]
                         FIELDS=fields(numfields:integer field...)
@@ -57,7 +57,7 @@ final class FieldExpiryCommands {
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.EXAT)));
         table.add(CommandGroup.HASH
-                .command("hpexpireat", -6, "7.4.0", "Lets fields expire at a Unix time in milliseconds.")
+                .command("hpexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in milliseconds.")
                 .arguments("""
                         key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)]
                         FIELDS=fields(numfields:integer field...)
@@ -67,7 +67,7 @@ final class FieldExpiryCommands {
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.PXAT)));
         table.add(CommandGroup.HASH
-                .command("httl", -5, "7.4.0", "Seconds that fields have to live.")
+                .command("httl", -5, "7.4.0", "Returns the remaining TTL of hash fields in seconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")
@@ -75,7 +75,7 @@ final class FieldExpiryCommands {
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at - now))));
         table.add(CommandGroup.HASH
-                .command("hpttl", -5, "7.4.0", "Milliseconds that fields have to live.")
+                .command("hpttl", -5, "7.4.0", "Returns the remaining TTL of hash fields in milliseconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")
@@ -83,21 +83,21 @@ final class FieldExpiryCommands {
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at - now)));
         table.add(CommandGroup.HASH
-                .command("hexpiretime", -5, "7.4.0", "Unix time in seconds when fields expire.")
+                .command("hexpiretime", -5, "7.4.0", "Returns the Unix time in seconds at which hash fields expire.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, _) -> seconds(at))));
         table.add(CommandGroup.HASH
-                .command("hpexpiretime", -5, "7.4.0", "Unix time in milliseconds when fields expire.")
+                .command("hpexpiretime", -5, "7.4.0", "Returns the Unix time in milliseconds at which hash fields expire.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, _) -> at)));
         table.add(CommandGroup.HASH
-                .command("hpersist", -5, "7.4.0", "Takes the time to live of fields away.")
+                .command("hpersist", -5, "7.4.0", "Removes the TTL of hash fields.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)

@@ -26,7 +26,7 @@ final class FieldTtls {
     private static final byte[] HPEXPIREAT = Ascii.bytes("HPEXPIREAT");
     private static final byte[] FIELDS = Ascii.bytes("FIELDS");
 
-    /// The maximum reply size of a one-digit code and, below, of the array header.
+    /// The maximum size of one per-field result code in the reply, such as `:-2` plus CRLF.
     private static final long NUMBER_BYTES = 5;
 
     private static final long FRAME_BYTES = 64;
@@ -100,7 +100,8 @@ final class FieldTtls {
             return first + count;
         }
 
-        /// Starts an array reply with one code per field, reserving its space before any field is changed.
+        /// Starts an array reply with one result code per field. Reserves space for all of it, so that writing
+        /// the reply cannot fail after a field has been changed.
         void beginNumbers(Invocation in) {
             in.reply().reserve(count * NUMBER_BYTES + FRAME_BYTES);
             in.reply().array(count);

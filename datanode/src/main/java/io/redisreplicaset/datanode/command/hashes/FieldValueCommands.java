@@ -29,7 +29,7 @@ final class FieldValueCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.HASH
-                .command("hgetex", -5, "8.0.0", "The values of fields, and a new time to live for them.")
+                .command("hgetex", -5, "8.0.0", "Reads hash fields, and optionally changes their TTL.")
                 .arguments("""
                         key
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
@@ -41,14 +41,14 @@ final class FieldValueCommands {
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(FieldValueCommands::getAndExpire));
         table.add(CommandGroup.HASH
-                .command("hgetdel", -5, "8.0.0", "The values of fields, which are then deleted.")
+                .command("hgetdel", -5, "8.0.0", "Reads hash fields, then deletes them.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(FieldValueCommands::getAndDelete));
         table.add(CommandGroup.HASH
-                .command("hsetex", -6, "8.0.0", "Gives fields their values and a time to live.")
+                .command("hsetex", -6, "8.0.0", "Sets hash fields, optionally with a TTL.")
                 .arguments("""
                         key [key-condition(NX|XX)] [condition(FNX|FXX)]
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|

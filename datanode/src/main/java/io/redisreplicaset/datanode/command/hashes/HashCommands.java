@@ -35,7 +35,7 @@ public final class HashCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.HASH
-                .command("hset", -4, "2.0.0", "Gives fields of a hash their values.")
+                .command("hset", -4, "2.0.0", "Sets one or more hash fields.")
                 .arguments("key field_value(field value)...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
@@ -43,7 +43,7 @@ public final class HashCommands {
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(setAll(in))));
         table.add(CommandGroup.HASH
-                .command("hmset", -4, "2.0.0", "Gives fields of a hash their values; the old name of HSET.")
+                .command("hmset", -4, "2.0.0", "Sets one or more hash fields; superseded by HSET.")
                 .arguments("key field_value(field value)...")
                 .complexity("O(N)")
                 .deprecated("4.0.0", "HSET")
@@ -55,7 +55,7 @@ public final class HashCommands {
                     in.reply().ok();
                 }));
         table.add(CommandGroup.HASH
-                .command("hsetnx", 4, "2.0.0", "Gives a field a value if it has none.")
+                .command("hsetnx", 4, "2.0.0", "Sets a hash field unless it exists.")
                 .arguments("key field value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
@@ -63,7 +63,7 @@ public final class HashCommands {
                 .prefetchesElement(2)
                 .runs(HashCommands::setIfNone));
         table.add(CommandGroup.HASH
-                .command("hget", 3, "2.0.0", "The value of a field.")
+                .command("hget", 3, "2.0.0", "Reads one hash field.")
                 .arguments("key field")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -71,7 +71,7 @@ public final class HashCommands {
                 .prefetchesElement(2)
                 .runs(in -> replyValue(in, in.hash(in.lookupRead(1)), 2)));
         table.add(CommandGroup.HASH
-                .command("hmget", -3, "2.0.0", "The values of several fields.")
+                .command("hmget", -3, "2.0.0", "Reads several hash fields.")
                 .arguments("key field...")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
@@ -87,7 +87,7 @@ public final class HashCommands {
                 .prefetchesElement(2)
                 .runs(HashCommands::delete));
         table.add(CommandGroup.HASH
-                .command("hlen", 2, "2.0.0", "How many fields a hash has.")
+                .command("hlen", 2, "2.0.0", "Counts the fields of a hash.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -97,7 +97,7 @@ public final class HashCommands {
                     in.reply().integer(hash == null ? 0 : hash.liveCount());
                 }));
         table.add(CommandGroup.HASH
-                .command("hstrlen", 3, "3.2.0", "The length of a field's value.")
+                .command("hstrlen", 3, "3.2.0", "Returns the size of a hash field's value in bytes.")
                 .arguments("key field")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -108,7 +108,7 @@ public final class HashCommands {
                     in.reply().integer(value == null ? 0 : value.length);
                 }));
         table.add(CommandGroup.HASH
-                .command("hexists", 3, "2.0.0", "Whether a hash has a field.")
+                .command("hexists", 3, "2.0.0", "Checks whether a hash has a field.")
                 .arguments("key field")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -116,7 +116,7 @@ public final class HashCommands {
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(get(in, in.hash(in.lookupRead(1)), 2) == null ? 0 : 1)));
         table.add(CommandGroup.HASH
-                .command("hkeys", 2, "2.0.0", "All fields.")
+                .command("hkeys", 2, "2.0.0", "Lists the field names of a hash.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
@@ -124,7 +124,7 @@ public final class HashCommands {
                 .key(KeyUse.READS)
                 .runs(in -> all(in, true, false)));
         table.add(CommandGroup.HASH
-                .command("hvals", 2, "2.0.0", "All values.")
+                .command("hvals", 2, "2.0.0", "Lists the values of a hash.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
@@ -132,7 +132,7 @@ public final class HashCommands {
                 .key(KeyUse.READS)
                 .runs(in -> all(in, false, true)));
         table.add(CommandGroup.HASH
-                .command("hgetall", 2, "2.0.0", "All fields and their values.")
+                .command("hgetall", 2, "2.0.0", "Lists the fields of a hash with their values.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
@@ -140,7 +140,7 @@ public final class HashCommands {
                 .key(KeyUse.READS)
                 .runs(in -> all(in, true, true)));
         table.add(CommandGroup.HASH
-                .command("hscan", -3, "2.8.0", "Walks over the fields, a few at a time.")
+                .command("hscan", -3, "2.8.0", "Returns the next batch of hash fields for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
@@ -148,7 +148,7 @@ public final class HashCommands {
                 .key(KeyUse.READS)
                 .runs(HashCommands::scan));
         table.add(CommandGroup.HASH
-                .command("hrandfield", -2, "6.2.0", "Fields drawn at random.")
+                .command("hrandfield", -2, "6.2.0", "Picks hash fields at random.")
                 .arguments("key [options(count:integer [WITHVALUES])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

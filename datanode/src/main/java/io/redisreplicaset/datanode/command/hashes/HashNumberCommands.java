@@ -22,7 +22,7 @@ final class HashNumberCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.HASH
-                .command("hincrby", 4, "2.0.0", "Adds to the number in a field.")
+                .command("hincrby", 4, "2.0.0", "Adds an integer to a hash field.")
                 .arguments("key field increment:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
@@ -30,7 +30,7 @@ final class HashNumberCommands {
                 .prefetchesElement(2)
                 .runs(HashNumberCommands::add));
         table.add(CommandGroup.HASH
-                .command("hincrbyfloat", 4, "2.6.0", "Adds a decimal fraction to the number in a field.")
+                .command("hincrbyfloat", 4, "2.6.0", "Adds a floating-point number to a hash field.")
                 .arguments("key field increment:double")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)

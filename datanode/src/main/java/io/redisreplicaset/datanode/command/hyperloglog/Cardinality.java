@@ -5,7 +5,7 @@ package io.redisreplicaset.datanode.command.hyperloglog;
 /// Source: Otmar Ertl, "New cardinality estimation algorithms for HyperLogLog sketches", arXiv:1702.01284, algorithm 6,
 /// which Redis also uses. Sums follow the paper's order, because rounding affects the result.
 final class Cardinality {
-    /// 1 / (2 ln 2)
+    /// The HyperLogLog bias correction constant, 1 / (2 ln 2).
     private static final double ALPHA = 0.7213475204444817;
 
     private Cardinality() {}

@@ -30,7 +30,7 @@ final class HyperLogLog {
 
     static final int ENCODING_AT = 4;
 
-    /// The header offsets of the cached estimate and, below, of the byte with its stale flag.
+    /// The offset of the 8-byte cached cardinality estimate in the header.
     static final int ESTIMATE_AT = 8;
 
     static final int STALE_AT = 15;
@@ -97,7 +97,7 @@ final class HyperLogLog {
     }
 
     int changedTo() {
-        // Merging runs may have shortened the string since the change was recorded.
+        // Clamp to the length: merging runs of the sparse encoding may have shortened the string after the change.
         return Math.min(changedTo, length);
     }
 
@@ -342,7 +342,7 @@ final class HyperLogLog {
         }
     }
 
-    /// The runs as text, for PFDEBUG.
+    /// Formats the runs of the sparse encoding as text, for PFDEBUG DECODE.
     String runs() {
         StringBuilder text = new StringBuilder();
         for (int at = HEADER_BYTES; at < length; at += size(at)) {

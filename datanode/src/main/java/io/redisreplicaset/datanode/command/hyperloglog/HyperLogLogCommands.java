@@ -30,21 +30,21 @@ public final class HyperLogLogCommands {
     public static void register(CommandTable table) {
         HyperLogLogCommands commands = new HyperLogLogCommands();
         table.add(CommandGroup.HYPERLOGLOG
-                .command("pfadd", -2, "2.8.9", "Counts elements that have not been seen yet.")
+                .command("pfadd", -2, "2.8.9", "Records elements in a HyperLogLog.")
                 .arguments("key [element...]")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(commands::add));
         table.add(CommandGroup.HYPERLOGLOG
-                .command("pfcount", -2, "2.8.9", "About how many different elements were seen.")
+                .command("pfcount", -2, "2.8.9", "Estimates the number of distinct elements in one or more HyperLogLogs.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .flags(READONLY, MAY_REPLICATE)
                 .keys(1, -1, KeyUse.READS_AND_RECODES)
                 .runs(commands::count));
         table.add(CommandGroup.HYPERLOGLOG
-                .command("pfmerge", -2, "2.8.9", "Makes a key have seen what other keys have.")
+                .command("pfmerge", -2, "2.8.9", "Stores the union of HyperLogLogs in a key.")
                 .arguments("destkey:key sourcekey:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
@@ -52,14 +52,14 @@ public final class HyperLogLogCommands {
                 .keys(2, -1, KeyUse.READS)
                 .runs(commands::merge));
         table.add(CommandGroup.HYPERLOGLOG
-                .command("pfdebug", 3, "2.8.9", "Looks inside a HyperLogLog; for tests.")
+                .command("pfdebug", 3, "2.8.9", "Inspects the encoding of a HyperLogLog, for tests.")
                 .arguments("subcommand key")
                 .internal()
                 .flags(WRITE, DENYOOM, ADMIN)
                 .key(2, KeyUse.READS_AND_RECODES)
                 .runs(commands::debug));
         table.add(CommandGroup.HYPERLOGLOG
-                .command("pfselftest", 1, "2.8.9", "Counts known elements and looks at the result; for tests.")
+                .command("pfselftest", 1, "2.8.9", "Checks the accuracy of the HyperLogLog implementation, for tests.")
                 .internal()
                 .flags(ADMIN)
                 .runs(SelfTest::run));
@@ -164,7 +164,8 @@ public final class HyperLogLogCommands {
         in.reply().integer(scratch.estimate());
     }
 
-    /// The cached estimate is part of the value, which a replica in a replica set may change only through replication.
+    /// Whether PFCOUNT may cache its estimate in the key's value. That is a write, so a replica in a replica set
+    /// does it only for a PFCOUNT that comes from its master.
     private static boolean mayCacheEstimate(Invocation in) {
         return !in.node().membership().isMember()
                 || in.client().isUpstream()

@@ -6,7 +6,8 @@ import io.redisreplicaset.datanode.text.DecimalText;
 
 /// PFSELFTEST: adds the same elements to both encodings, and compares the estimates with each other and the true count.
 final class SelfTest {
-    /// This many elements block the main thread for tens of milliseconds.
+    /// The number of elements that the self-test adds. It is small because the test blocks the main thread, for
+    /// tens of milliseconds at this size.
     private static final int ELEMENTS = 100_000;
 
     /// The tolerance: about six times the 0.8 % standard error of 16,384 registers.

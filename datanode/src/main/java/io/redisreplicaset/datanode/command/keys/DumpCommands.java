@@ -32,7 +32,7 @@ final class DumpCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.GENERIC
-                .command("dump", 2, "2.6.0", "A key's value as bytes that RESTORE takes.")
+                .command("dump", 2, "2.6.0", "Serializes a key's value for RESTORE.")
                 .arguments("key")
                 .complexity("O(N*M)")
                 .hints("nondeterministic_output")
@@ -40,7 +40,7 @@ final class DumpCommands {
                 .key(KeyUse.READS)
                 .runs(DumpCommands::dump));
         table.add(CommandGroup.GENERIC
-                .command("restore", -4, "2.6.0", "Gives a key the value that DUMP has replied.")
+                .command("restore", -4, "2.6.0", "Sets a key from a DUMP payload.")
                 .arguments("""
                         key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
                         [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
@@ -52,7 +52,7 @@ final class DumpCommands {
                 .largeValue(PAYLOAD)
                 .runs(DumpCommands::restore));
         table.add(CommandGroup.SERVER
-                .command("restore-asking", -4, "3.0.0", "RESTORE, as the nodes of a cluster send it.")
+                .command("restore-asking", -4, "3.0.0", "The variant of RESTORE that Redis Cluster nodes send.")
                 .arguments("""
                         key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
                         [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
@@ -139,7 +139,8 @@ final class DumpCommands {
         if (before != null) {
             in.event(KeyspaceEvents.NEW_KEY, "new", 1); // REPLACE counts as creating a new key
         }
-        // Bypass the normal lookup: it would delete expired hash fields, and propagate that before the RESTORE.
+        // Find the restored key without expiry checks. A normal lookup would delete its expired hash fields, and
+        // replicas would receive those deletions before the RESTORE.
         StoredKey stored = in.database().find(in.bytes(1));
         if (stored != null) {
             in.database().restoreAccessStats(stored, options.idleSeconds, (int) options.frequency);
@@ -160,7 +161,7 @@ final class DumpCommands {
         in.node().stats().payloadsChecked++;
         RestoredValue value = new RestoredValue(in);
         boolean isGood = false;
-        String fault = "it has no elements, or one of them twice";
+        String fault = "the collection is empty or has a duplicate element";
         try {
             DumpPayload.read(payload, maxElementBytes(in), value);
             isGood = value.isValid();

@@ -23,35 +23,35 @@ final class ExpiryCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.GENERIC
-                .command("expire", -3, "1.0.0", "Gives a key a time to live in seconds.")
+                .command("expire", -3, "1.0.0", "Sets a key's TTL in seconds.")
                 .arguments("key seconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.SECONDS)));
         table.add(CommandGroup.GENERIC
-                .command("pexpire", -3, "2.6.0", "Gives a key a time to live in milliseconds.")
+                .command("pexpire", -3, "2.6.0", "Sets a key's TTL in milliseconds.")
                 .arguments("key milliseconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.MILLIS)));
         table.add(CommandGroup.GENERIC
-                .command("expireat", -3, "1.2.0", "Lets a key expire at a Unix time in seconds.")
+                .command("expireat", -3, "1.2.0", "Makes a key expire at a Unix time in seconds.")
                 .arguments("key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.UNIX_SECONDS)));
         table.add(CommandGroup.GENERIC
-                .command("pexpireat", -3, "2.6.0", "Lets a key expire at a Unix time in milliseconds.")
+                .command("pexpireat", -3, "2.6.0", "Makes a key expire at a Unix time in milliseconds.")
                 .arguments("key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.UNIX_MILLIS)));
         table.add(CommandGroup.GENERIC
-                .command("ttl", 2, "1.0.0", "Seconds that a key has to live.")
+                .command("ttl", 2, "1.0.0", "Returns a key's remaining TTL in seconds.")
                 .arguments("key")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
@@ -59,7 +59,7 @@ final class ExpiryCommands {
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at - now))));
         table.add(CommandGroup.GENERIC
-                .command("pttl", 2, "2.6.0", "Milliseconds that a key has to live.")
+                .command("pttl", 2, "2.6.0", "Returns a key's remaining TTL in milliseconds.")
                 .arguments("key")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
@@ -67,21 +67,21 @@ final class ExpiryCommands {
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at - now)));
         table.add(CommandGroup.GENERIC
-                .command("expiretime", 2, "7.0.0", "Unix time in seconds when a key expires.")
+                .command("expiretime", 2, "7.0.0", "Returns the Unix time in seconds at which a key expires.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at))));
         table.add(CommandGroup.GENERIC
-                .command("pexpiretime", 2, "7.0.0", "Unix time in milliseconds when a key expires.")
+                .command("pexpiretime", 2, "7.0.0", "Returns the Unix time in milliseconds at which a key expires.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at)));
         table.add(CommandGroup.GENERIC
-                .command("persist", 2, "2.2.0", "Takes a key's time to live away.")
+                .command("persist", 2, "2.2.0", "Removes a key's TTL.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
@@ -116,7 +116,7 @@ final class ExpiryCommands {
         };
     }
 
-    /// NX, XX, GT and LT.
+    /// The NX, XX, GT and LT options of EXPIRE, which make the new TTL conditional on the current one.
     private record Conditions(boolean onlyIfNone, boolean onlyIfSome, boolean onlyLater, boolean onlyEarlier) {
         static Conditions of(Invocation in) {
             boolean nx = false;

@@ -21,7 +21,8 @@ import java.util.Objects;
 
 /// Generic key commands, such as DEL, EXISTS, TYPE, RENAME, COPY and MOVE.
 public final class KeyCommands {
-    /// COPY measures every element. A sample can miss the large ones, and a copy cannot stop halfway.
+    /// COPY measures every element, not a sample, to reserve memory in advance. A sample could miss large elements,
+    /// and a copy cannot be aborted halfway if memory runs out.
     private static final int COPY_SAMPLES = Integer.MAX_VALUE;
 
     private KeyCommands() {}
@@ -44,7 +45,7 @@ public final class KeyCommands {
                 .keys(1, -1, KeyUse.DELETES)
                 .runs(KeyCommands::del));
         table.add(CommandGroup.GENERIC
-                .command("exists", -2, "1.0.0", "How many of the keys there are.")
+                .command("exists", -2, "1.0.0", "Counts how many of the given keys exist.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
@@ -52,7 +53,7 @@ public final class KeyCommands {
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, false)));
         table.add(CommandGroup.GENERIC
-                .command("touch", -2, "3.2.1", "How many of the keys there are; counts as using them.")
+                .command("touch", -2, "3.2.1", "Updates the LRU/LFU data of keys, and counts those that exist.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
@@ -60,14 +61,14 @@ public final class KeyCommands {
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, true)));
         table.add(CommandGroup.GENERIC
-                .command("type", 2, "1.0.0", "The type of a key's value.")
+                .command("type", 2, "1.0.0", "Returns the type of a key's value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
                 .runs(KeyCommands::type));
         table.add(CommandGroup.GENERIC
-                .command("rename", 3, "1.0.0", "Gives a key another name, whatever had it.")
+                .command("rename", 3, "1.0.0", "Renames a key, replacing any key that has the new name.")
                 .arguments("key newkey:key1")
                 .complexity("O(1)")
                 .flags(WRITE)
@@ -75,7 +76,7 @@ public final class KeyCommands {
                 .key(2, KeyUse.OVERWRITES)
                 .runs(in -> rename(in, false)));
         table.add(CommandGroup.GENERIC
-                .command("renamenx", 3, "1.0.0", "Gives a key another name if that is free.")
+                .command("renamenx", 3, "1.0.0", "Renames a key unless the new name is in use.")
                 .arguments("key newkey:key1")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
@@ -98,13 +99,13 @@ public final class KeyCommands {
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(KeyCommands::move));
         table.add(CommandGroup.GENERIC
-                .command("randomkey", 1, "1.0.0", "Some key.")
+                .command("randomkey", 1, "1.0.0", "Picks a key name at random.")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "nondeterministic_output")
                 .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
                 .runs(ScanCommands::randomKey));
         table.add(CommandGroup.GENERIC
-                .command("keys", 2, "1.0.0", "All keys that match a pattern.")
+                .command("keys", 2, "1.0.0", "Lists the keys that match a glob pattern.")
                 .arguments("pattern:pattern")
                 .complexity("O(N)")
                 .hints("request_policy:all_shards", "nondeterministic_output_order")
@@ -112,7 +113,7 @@ public final class KeyCommands {
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(ScanCommands::keys));
         table.add(CommandGroup.GENERIC
-                .command("scan", -2, "2.8.0", "Walks over the keys, a few at a time.")
+                .command("scan", -2, "2.8.0", "Returns the next batch of keys for a cursor.")
                 .arguments("cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer] [TYPE=type@6.0.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output", "request_policy:special")
@@ -243,7 +244,8 @@ public final class KeyCommands {
             in.node().events().emit(KeyspaceEvents.NEW_KEY, "new", key, target.index());
         }
         in.node().watches().touched(target, key, 0, key.length);
-        // A writable replica expires its own keys. The engine arranges that only in the client's selected database.
+        // A writable replica must itself expire the keys that its clients write. The engine registers such keys only in
+        // the client's selected database, so register the COPY or MOVE target here.
         if (in.node().replication().isReplica() && !in.client().isUpstream()) {
             target.expireLocally(Objects.requireNonNull(target.find(key)));
         }

@@ -182,7 +182,7 @@ final class MigrateCommand {
 
     /// Encodes the RESTORE request that sends one key to the target.
     private static byte[] restore(Invocation in, int keyIndex, StoredKey key, boolean replaces) {
-        // Use half the budget: while the buffer grows, both the old and the new one exist.
+        // Limit the request to half the free heap budget, because a growing buffer briefly exists twice.
         long max = in.node().clients().queryBufferBudget().freeBytes() / 2;
         RespWriter request = new RespWriter(512, Math.clamp(max, 512, Integer.MAX_VALUE - 8));
         try {
@@ -200,7 +200,7 @@ final class MigrateCommand {
                 request.bulk("REPLACE");
             }
         } catch (RespOverflowException _) {
-            throw new ErrorReply("OOM there is no room to send so much at once to another server");
+            throw new ErrorReply("OOM not enough heap memory to serialize the keys for MIGRATE");
         }
         return request.toBytes();
     }
@@ -225,8 +225,7 @@ final class MigrateCommand {
         }
         if (changed > 0) {
             throw new ErrorReply(
-                    "ERR " + changed + " of the keys were changed or deleted here while they moved, and are"
-                            + " left so: the target has them as they were. MIGRATE with REPLACE moves what is here");
+                    "ERR " + changed + " of the keys were changed or deleted here during the transfer. The changes are " + "kept here, and the target has the old values. Run MIGRATE with REPLACE to move " + "the current values");
         }
         in.reply().ok();
     }

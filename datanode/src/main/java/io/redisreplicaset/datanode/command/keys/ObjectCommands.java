@@ -27,38 +27,38 @@ final class ObjectCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.GENERIC
-                .command("object", -2, "2.2.3", "How a value is kept.")
+                .command("object", -2, "2.2.3", "Inspects how a key's value is stored and accessed.")
                 .sub(
-                        named("encoding", 3, "2.2.3", "Its encoding.")
+                        named("encoding", 3, "2.2.3", "Returns the in-memory encoding of a key's value.")
                                 .arguments("key")
-                                .help("<key>", "How the value of the key is kept in memory.")
+                                .help("<key>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
                                 .flags(READONLY)
                                 .key(2, KeyUse.INSPECTS),
                         ObjectCommands::encoding)
                 .sub(
-                        named("freq", 3, "4.0.0", "How often it is used.")
+                        named("freq", 3, "4.0.0", "Returns a key's access frequency; requires an LFU eviction policy.")
                                 .arguments("key")
-                                .help("<key>", "How often the key is used, where an LFU policy is selected.")
+                                .help("<key>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
                                 .flags(READONLY)
                                 .key(2, KeyUse.INSPECTS),
                         ObjectCommands::frequency)
                 .sub(
-                        named("idletime", 3, "2.2.3", "Seconds since it was used.")
+                        named("idletime", 3, "2.2.3", "Returns the seconds since a key was accessed; requires a non-LFU eviction policy.")
                                 .arguments("key")
-                                .help("<key>", "Seconds since the key was used, where no LFU policy is selected.")
+                                .help("<key>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
                                 .flags(READONLY)
                                 .key(2, KeyUse.INSPECTS),
                         ObjectCommands::idleTime)
                 .sub(
-                        named("refcount", 3, "2.2.3", "Its references.")
+                        named("refcount", 3, "2.2.3", "Returns the reference count that Redis would report for a key's value.")
                                 .arguments("key")
-                                .help("<key>", "References to the value, as Redis would count them.")
+                                .help("<key>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
                                 .flags(READONLY)

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /// SORT and SORT_RO: sort a list, set or sorted set, optionally looking up other keys with BY and GET.
 final class SortCommands {
-    /// The elements are sorted on the heap, which is small.
+    /// The memory limit of one SORT. It copies the elements to the Java heap, which is much smaller than the data set.
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     /// The heap overhead per element, excluding its bytes and those of its weight.
@@ -52,7 +52,7 @@ final class SortCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.GENERIC
-                .command("sort", -2, "1.0.0", "Sorts elements, and replies or stores them.")
+                .command("sort", -2, "1.0.0", "Returns or stores the elements of a collection in sorted order.")
                 .arguments("""
                         key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
                         [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token] [STORE=destination:key2]
@@ -66,7 +66,7 @@ final class SortCommands {
                         new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES)))
                 .runs(in -> sort(in, true)));
         table.add(CommandGroup.GENERIC
-                .command("sort_ro", -2, "7.0.0", "Sorts elements, and replies them.")
+                .command("sort_ro", -2, "7.0.0", "Returns the elements of a collection in sorted order.")
                 .arguments("""
                         key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
                         [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]
@@ -124,7 +124,8 @@ final class SortCommands {
         return switch (value) {
             case ListValue list -> inOrder(in, list, options.descends(), from, end);
             case SortedSetValue set -> inOrder(in, set, options.descends(), from, end);
-            // Sets are unordered, so sort them anyway for STORE or scripts: replicas must get the same result.
+            // BY without `*` skips sorting, but a set's iteration order differs between nodes. So sort a set anyway for
+            // STORE and in scripts, where replicas must get the same result.
             default ->
                 (options.targetAt() == 0 && !in.isFromScript()
                                 ? all(in, value).elements
@@ -171,8 +172,9 @@ final class SortCommands {
         private final long maxBytes;
         private long bytes;
 
-        /// A client's limit shrinks under heap pressure. A replicated SORT gets the full limit, because it must
-        /// succeed.
+        /// Sets the memory limit for one SORT. A client's SORT gets less when the heap is short. A SORT from
+        /// the master always gets the maximum, because a replica must not fail a write that the master has
+        /// executed.
         Gathered(Invocation in) {
             maxBytes = in.client().isUpstream()
                     ? MAX_BYTES

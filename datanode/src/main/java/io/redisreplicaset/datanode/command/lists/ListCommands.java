@@ -37,21 +37,21 @@ public final class ListCommands {
                 .key(KeyUse.ADDS)
                 .runs(pushing(false, false)));
         table.add(CommandGroup.LIST
-                .command("lpushx", -3, "2.2.0", "Adds elements to the head of a list that is there.")
+                .command("lpushx", -3, "2.2.0", "Adds elements to the head of an existing list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(pushing(true, true)));
         table.add(CommandGroup.LIST
-                .command("rpushx", -3, "2.2.0", "Adds elements to the tail of a list that is there.")
+                .command("rpushx", -3, "2.2.0", "Adds elements to the tail of an existing list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(pushing(false, true)));
         table.add(CommandGroup.LIST
-                .command("llen", 2, "1.0.0", "How many elements a list has.")
+                .command("llen", 2, "1.0.0", "Counts the elements of a list.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -61,42 +61,42 @@ public final class ListCommands {
                     in.reply().integer(list == null ? 0 : list.size());
                 }));
         table.add(CommandGroup.LIST
-                .command("lindex", 3, "1.0.0", "The element at an index.")
+                .command("lindex", 3, "1.0.0", "Returns the list element at an index.")
                 .arguments("key index:integer")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(ListCommands::elementAt));
         table.add(CommandGroup.LIST
-                .command("lrange", 4, "1.0.0", "The elements from one index to another.")
+                .command("lrange", 4, "1.0.0", "Returns the list elements between two indexes.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(S+N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(ListCommands::range));
         table.add(CommandGroup.LIST
-                .command("lset", 4, "1.0.0", "Puts another element in the place of one.")
+                .command("lset", 4, "1.0.0", "Replaces the list element at an index.")
                 .arguments("key index:integer element")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .runs(ListCommands::replace));
         table.add(CommandGroup.LIST
-                .command("linsert", 5, "2.2.0", "Puts an element before or behind another one.")
+                .command("linsert", 5, "2.2.0", "Adds a list element before or after a pivot element.")
                 .arguments("key where(BEFORE|AFTER) pivot element")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.ADDS)
                 .runs(ListCommands::insert));
         table.add(CommandGroup.LIST
-                .command("lrem", 4, "1.0.0", "Removes elements that are equal to one.")
+                .command("lrem", 4, "1.0.0", "Removes list elements that equal a value.")
                 .arguments("key count:integer element")
                 .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(ListCommands::removeEqual));
         table.add(CommandGroup.LIST
-                .command("ltrim", 4, "1.0.0", "Removes all but the elements from one index to another.")
+                .command("ltrim", 4, "1.0.0", "Keeps only the list elements between two indexes.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(N)")
                 .flags(WRITE, FREES_MEMORY)

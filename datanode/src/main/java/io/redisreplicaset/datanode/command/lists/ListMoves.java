@@ -36,7 +36,7 @@ final class ListMoves {
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, NON_BLOCKING)));
         table.add(CommandGroup.LIST
-                .command("lmove", 5, "6.2.0", "Moves an element from an end of a list to one of another.")
+                .command("lmove", 5, "6.2.0", "Moves an element from either end of a list to either end of another.")
                 .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT)")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
@@ -44,7 +44,7 @@ final class ListMoves {
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, ListPops.isHead(in, 3), ListPops.isHead(in, 4), NON_BLOCKING)));
         table.add(CommandGroup.LIST
-                .command("brpoplpush", 4, "2.2.0", "The same as RPOPLPUSH, or waits for an element.")
+                .command("brpoplpush", 4, "2.2.0", "Like RPOPLPUSH, but blocks while the source list is empty.")
                 .arguments("source:key destination:key1 timeout:double")
                 .complexity("O(1)")
                 .deprecated("6.2.0", "BLMOVE RIGHT LEFT")
@@ -53,7 +53,7 @@ final class ListMoves {
                 .key(2, KeyUse.ADDS)
                 .runs(in -> move(in, false, true, in.timeoutNanos(3))));
         table.add(CommandGroup.LIST
-                .command("blmove", 6, "6.2.0", "The same as LMOVE, or waits for an element.")
+                .command("blmove", 6, "6.2.0", "Like LMOVE, but blocks while the source list is empty.")
                 .arguments("source:key destination:key1 wherefrom(LEFT|RIGHT) whereto(LEFT|RIGHT) timeout:double")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, NOSCRIPT, BLOCKING)

@@ -26,42 +26,42 @@ final class ListPops {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.LIST
-                .command("lpop", -2, "1.0.0", "Takes the first elements off a list.")
+                .command("lpop", -2, "1.0.0", "Pops elements from the head of a list.")
                 .arguments("key [count:integer@6.2.0]")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(true)));
         table.add(CommandGroup.LIST
-                .command("rpop", -2, "1.0.0", "Takes the last elements off a list.")
+                .command("rpop", -2, "1.0.0", "Pops elements from the tail of a list.")
                 .arguments("key [count:integer@6.2.0]")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(false)));
         table.add(CommandGroup.LIST
-                .command("blpop", -3, "2.0.0", "Takes the first element off a list, or waits for one.")
+                .command("blpop", -3, "2.0.0", "Pops the head of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
         table.add(CommandGroup.LIST
-                .command("brpop", -3, "2.0.0", "Takes the last element off a list, or waits for one.")
+                .command("brpop", -3, "2.0.0", "Pops the tail of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(false)));
         table.add(CommandGroup.LIST
-                .command("lmpop", -4, "7.0.0", "Takes elements off the first list that has any.")
+                .command("lmpop", -4, "7.0.0", "Pops elements from the first non-empty list.")
                 .arguments("numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
                 .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 1, false)));
         table.add(CommandGroup.LIST
-                .command("blmpop", -5, "7.0.0", "Takes elements off the first list that has any, or waits.")
+                .command("blmpop", -5, "7.0.0", "Like LMPOP, but blocks while all lists are empty.")
                 .arguments("timeout:double numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
                 .complexity("O(N+M)")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)

@@ -20,7 +20,7 @@ final class ListSearch {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.LIST
-                .command("lpos", -3, "6.0.6", "Where in a list an element is.")
+                .command("lpos", -3, "6.0.6", "Finds the positions of a value in a list.")
                 .arguments("key element [RANK=rank:integer] [COUNT=num-matches:integer] [MAXLEN=len:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)

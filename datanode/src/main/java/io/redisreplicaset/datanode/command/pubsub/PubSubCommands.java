@@ -32,35 +32,36 @@ import org.jspecify.annotations.Nullable;
 
 /// SUBSCRIBE, PUBLISH and PUBSUB, and their shard channel variants.
 public final class PubSubCommands {
-    /// The reserved channel for epoch markers. Clients may not publish to it even on a standalone node, because a
-    /// replica set member may replicate from that node and would trust the message.
+    /// The reserved channel on which a master announces, in the replication stream, the start of its epoch (like a
+    /// Raft term). Clients may not publish to it even on a standalone node, because a replica set member may
+    /// replicate from that node and would trust the message.
     private static final byte[] EPOCH_CHANNEL = HistoryMarker.CHANNEL.getBytes(StandardCharsets.US_ASCII);
 
     private PubSubCommands() {}
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.PUBSUB
-                .command("subscribe", -2, "2.0.0", "Listens to channels.")
+                .command("subscribe", -2, "2.0.0", "Subscribes to channels.")
                 .arguments("channel...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.ALL)
                 .runs(PubSubCommands::subscribe));
         table.add(CommandGroup.PUBSUB
-                .command("unsubscribe", -1, "2.0.0", "Stops listening to channels.")
+                .command("unsubscribe", -1, "2.0.0", "Unsubscribes from channels.")
                 .arguments("[channel...]")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .runs(PubSubCommands::unsubscribe));
         table.add(CommandGroup.PUBSUB
-                .command("psubscribe", -2, "2.0.0", "Listens to all channels that match a pattern.")
+                .command("psubscribe", -2, "2.0.0", "Subscribes to channel patterns.")
                 .arguments("pattern(pattern:pattern)...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.PATTERNS)
                 .runs(PubSubCommands::subscribePatterns));
         table.add(CommandGroup.PUBSUB
-                .command("punsubscribe", -1, "2.0.0", "Stops listening to patterns.")
+                .command("punsubscribe", -1, "2.0.0", "Unsubscribes from channel patterns.")
                 .arguments("[pattern:pattern...]")
                 .complexity("O(N+M)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
@@ -73,7 +74,7 @@ public final class PubSubCommands {
                 .channels(Channels.FIRST)
                 .runs(PubSubCommands::publish));
         table.add(CommandGroup.PUBSUB
-                .command("ssubscribe", -2, "7.0.0", "Listens to shard channels.")
+                .command("ssubscribe", -2, "7.0.0", "Subscribes to shard channels.")
                 .arguments("shardchannel...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
@@ -81,7 +82,7 @@ public final class PubSubCommands {
                 .keys(1, -1, KeyUse.NO_KEY)
                 .runs(PubSubCommands::subscribeShards));
         table.add(CommandGroup.PUBSUB
-                .command("sunsubscribe", -1, "7.0.0", "Stops listening to shard channels.")
+                .command("sunsubscribe", -1, "7.0.0", "Unsubscribes from shard channels.")
                 .arguments("[shardchannel...]")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
@@ -96,36 +97,36 @@ public final class PubSubCommands {
                 .key(KeyUse.NO_KEY)
                 .runs(PubSubCommands::publishToShard));
         table.add(CommandGroup.PUBSUB
-                .command("pubsub", -2, "2.8.0", "What is listened to.")
+                .command("pubsub", -2, "2.8.0", "Inspects Pub/Sub subscriptions.")
                 .sub(
-                        named("channels", -2, "2.8.0", "Channels that someone is subscribed to.")
+                        named("channels", -2, "2.8.0", "Lists the channels that have subscribers.")
                                 .arguments("[pattern:pattern]")
                                 .help("[<pattern>]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
                         in -> list(in, in.pubSub().allChannels()))
                 .sub(
-                        named("numpat", 2, "2.8.0", "How many patterns are subscribed to.")
+                        named("numpat", 2, "2.8.0", "Counts the patterns that have subscribers.")
                                 .help("")
                                 .complexity("O(1)")
                                 .flags(PUBSUB, LOADING, STALE),
                         in -> in.reply().integer(in.pubSub().patternCount()))
                 .sub(
-                        named("numsub", -2, "2.8.0", "How many clients are subscribed to each channel.")
+                        named("numsub", -2, "2.8.0", "Counts the subscribers of each given channel.")
                                 .arguments("[channel...]")
                                 .help("[<channel> ...]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
                         in -> count(in, in.pubSub()::subscribers))
                 .sub(
-                        named("shardchannels", -2, "7.0.0", "Shard channels that someone is subscribed to.")
+                        named("shardchannels", -2, "7.0.0", "Lists the shard channels that have subscribers.")
                                 .arguments("[pattern:pattern]")
                                 .help("[<pattern>]")
                                 .complexity("O(N)")
                                 .flags(PUBSUB, LOADING, STALE),
                         in -> list(in, in.pubSub().allShardChannels()))
                 .sub(
-                        named("shardnumsub", -2, "7.0.0", "How many clients are subscribed to each shard channel.")
+                        named("shardnumsub", -2, "7.0.0", "Counts the subscribers of each given shard channel.")
                                 .arguments("[shardchannel...]")
                                 .help("[<shardchannel> ...]")
                                 .complexity("O(N)")
@@ -143,7 +144,7 @@ public final class PubSubCommands {
         }
     }
 
-    /// Channels and patterns are counted together.
+    /// The count in a (P)SUBSCRIBE or (P)UNSUBSCRIBE confirmation: the client's channels plus its patterns.
     private static int subscriptionCount(Invocation in) {
         Subscriptions all = in.client().subscriptions();
         return all.channels().size() + all.patterns().size();
@@ -234,7 +235,7 @@ public final class PubSubCommands {
     private static void publish(Invocation in) {
         if (!in.client().isUpstream() && Arrays.equals(in.bytes(1), EPOCH_CHANNEL)) {
             throw new ErrorReply("ERR Channel " + HistoryMarker.CHANNEL
-                    + " belongs to the set: only its master marks epochs there, and no client publishes to it");
+                    + " is reserved for the epoch markers of a replica set. Clients cannot publish to it");
         }
         int receivers = in.pubSub().publish(in.bytes(1), in.bytes(2));
         in.propagateAnyway();
@@ -247,7 +248,7 @@ public final class PubSubCommands {
         in.reply().integer(receivers);
     }
 
-    /// All channels, or those that match a pattern.
+    /// PUBSUB CHANNELS and SHARDCHANNELS: replies with all active channels, or those that match the pattern argument.
     private static void list(Invocation in, Collection<KeyBytes> all) {
         if (in.count() > 3) {
             throw ErrorReply.subcommandSyntax(in.text(1), "PUBSUB");

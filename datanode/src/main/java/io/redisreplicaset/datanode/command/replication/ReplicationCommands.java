@@ -30,7 +30,7 @@ public final class ReplicationCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.SERVER
-                .command("replicaof", 3, "5.0.0", "Follows another server, or NO ONE.")
+                .command("replicaof", 3, "5.0.0", "Starts replicating from another server; NO ONE makes this server a master.")
                 .arguments("args(host-port(host port:integer)|no-one(NO ONE))")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
@@ -43,34 +43,34 @@ public final class ReplicationCommands {
                 .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
                 .runs(ReplicationCommands::replicaOf));
         table.add(CommandGroup.SERVER
-                .command("failover", -1, "6.2.0", "Changes places with a replica.")
+                .command("failover", -1, "6.2.0", "Swaps roles with a replica.")
                 .arguments("[TO=target(host port:integer [FORCE])] [ABORT] [TIMEOUT=milliseconds:integer]")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE)
                 .runs(in -> in.node().replication().failover(in)));
         table.add(CommandGroup.SERVER
-                .command("psync", -3, "2.8.0", "Between servers: resumes or begins replication.")
+                .command("psync", -3, "2.8.0", "Sent by a replica to request a partial or full sync.")
                 .arguments("replicationid offset:integer")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
         table.add(CommandGroup.SERVER
-                .command("sync", 1, "1.0.0", "Between servers: begins replication.")
+                .command("sync", 1, "1.0.0", "Sent by a replica to request a full sync.")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
         table.add(CommandGroup.SERVER
-                .command("replconf", -1, "3.0.0", "Between servers: tells about the replica.")
+                .command("replconf", -1, "3.0.0", "Exchanges options and offsets between a replica and its master.")
                 .complexity("O(1)")
                 .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, FRAMES_HISTORY)
                 .runs(in -> in.node().replication().replconf(in)));
         table.add(CommandGroup.SERVER
-                .command("role", 1, "2.8.12", "Master or replica, and of whom.")
+                .command("role", 1, "2.8.12", "Reports whether this server is a master or a replica, and its replication links.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST)
                 .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.node().replication().role(in.reply())));
         table.add(CommandGroup.GENERIC
-                .command("wait", 3, "3.0.0", "Waits until replicas have what this client wrote.")
+                .command("wait", 3, "3.0.0", "Blocks until replicas have acknowledged this client's writes.")
                 .arguments("numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:agg_min")
@@ -78,14 +78,14 @@ public final class ReplicationCommands {
                 .categories(Category.CONNECTION)
                 .runs(ReplicationCommands::await));
         table.add(CommandGroup.GENERIC
-                .command("waitaof", 4, "7.2.0", "Waits until what this client wrote is fsynced, here and on replicas.")
+                .command("waitaof", 4, "7.2.0", "Blocks until this client's writes are fsynced to the AOF, locally and on replicas.")
                 .arguments("numlocal:integer numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .flags(NOSCRIPT)
                 .categories(Category.CONNECTION)
                 .runs(WaitAofCommand::run));
         table.add(CommandGroup.SERVER
-                .command("replicaset", -2, "7.0.0", "Between the operator and the nodes of a set.")
+                .command("replicaset", -2, "7.0.0", "Internal control command for the operator and the data nodes of a set.")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY, STEERS)
                 .runs(in -> in.node().membership().run(in)));
     }

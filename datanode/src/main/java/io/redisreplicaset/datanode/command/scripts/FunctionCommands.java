@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// FCALL, and FUNCTION.
+/// The commands for Redis functions: FCALL, FCALL_RO and FUNCTION.
 public final class FunctionCommands {
     private static final int NAME = 1;
     private static final int KEY_COUNT = 2;
@@ -50,14 +50,14 @@ public final class FunctionCommands {
                 .declaredBy(FunctionCommands::declaredFlags)
                 .runs(FunctionCommands::call));
         table.add(CommandGroup.SCRIPTING
-                .command("fcall_ro", -3, "7.0.0", "Calls a function that changes nothing.")
+                .command("fcall_ro", -3, "7.0.0", "Calls a read-only function.")
                 .arguments("function numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy(FunctionCommands::declaredFlags)
                 .runs(FunctionCommands::call));
         table.add(CommandGroup.SCRIPTING
-                .command("function", -2, "7.0.0", "Keeps libraries of functions.")
+                .command("function", -2, "7.0.0", "Manages function libraries.")
                 .sub(
                         named("load", -3, "7.0.0", "Adds a library.")
                                 .arguments("[REPLACE] function-code")
@@ -78,18 +78,17 @@ public final class FunctionCommands {
                                 .flags(WRITE, NOSCRIPT, FREES_MEMORY),
                         FunctionCommands::delete)
                 .sub(
-                        named("list", -2, "7.0.0", "Tells of libraries and their functions.")
+                        named("list", -2, "7.0.0", "Lists the libraries and their functions, optionally with source code.")
                                 .arguments("[LIBRARYNAME=library-name-pattern] [WITHCODE]")
                                 .help(
-                                        "[LIBRARYNAME PATTERN] [WITHCODE]",
-                                        "The libraries and their functions, and on request the text of each library.")
+                                        "[LIBRARYNAME PATTERN] [WITHCODE]")
                                 .complexity("O(N)")
                                 .hints("nondeterministic_output_order")
                                 .flags(NOSCRIPT),
                         FunctionList::reply)
                 .sub(
-                        named("stats", 2, "7.0.0", "Tells which function runs, and how many there are.")
-                                .help("", "Which function runs, and how many libraries and functions there are.")
+                        named("stats", 2, "7.0.0", "Reports the running function and the number of libraries and functions.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints(
                                         "nondeterministic_output",
@@ -98,8 +97,8 @@ public final class FunctionCommands {
                                 .flags(NOSCRIPT, ALLOW_BUSY),
                         FunctionList::stats)
                 .sub(
-                        named("kill", 2, "7.0.0", "Ends the function that runs.")
-                                .help("", "End the function that runs, unless it has changed something.")
+                        named("kill", 2, "7.0.0", "Aborts the running function, unless it has written data.")
+                                .help("")
                                 .complexity("O(1)")
                                 .hints("request_policy:all_shards", "response_policy:one_succeeded")
                                 .flags(NOSCRIPT, ALLOW_BUSY),
@@ -110,23 +109,23 @@ public final class FunctionCommands {
                 .sub(
                         named("flush", -2, "7.0.0", "Deletes all libraries.")
                                 .arguments("[async(ASYNC|SYNC)]")
-                                .help("[ASYNC|SYNC]", "Delete all libraries. Both words mean the same here.")
+                                .help("[ASYNC|SYNC]", "Delete all libraries. ASYNC and SYNC behave the same.")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                                 .flags(WRITE, NOSCRIPT, FREES_MEMORY),
                         FunctionCommands::flush)
                 .sub(
-                        named("dump", 2, "7.0.0", "Gives all libraries as one value.")
-                                .help("", "All libraries as one value.")
+                        named("dump", 2, "7.0.0", "Serializes all libraries for FUNCTION RESTORE.")
+                                .help("")
                                 .complexity("O(N)")
                                 .flags(NOSCRIPT),
                         FunctionCommands::dump)
                 .sub(
-                        named("restore", -3, "7.0.0", "Adds libraries that DUMP has given.")
+                        named("restore", -3, "7.0.0", "Loads libraries from a FUNCTION DUMP payload.")
                                 .arguments("serialized-value [policy(FLUSH|APPEND|REPLACE)]")
                                 .help("<PAYLOAD> [FLUSH|APPEND|REPLACE]", """
-                                Add the libraries of such a value. Where one is there already, that is an error; with REPLACE the old
-                                one makes way, and with FLUSH all old ones do.
+                                Load the libraries of a FUNCTION DUMP payload. APPEND (the default) fails if a
+                                library exists, REPLACE overwrites it, and FLUSH drops all existing libraries.
                                 """)
                                 .complexity("O(N)")
                                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
@@ -229,7 +228,8 @@ public final class FunctionCommands {
         }
         FunctionControl functions = in.node().functions();
         try {
-            // Use the short load timeout: a library near the long one could exceed it on a replica or at restart.
+            // In a replica set, a client's restore gets the short timeout of FUNCTION LOAD. A library that barely met
+            // the longer timeout here could miss it on a replica or at restart.
             boolean isUrgent = in.node().membership().isMember() && !in.client().isUpstream();
             FunctionLibraries restored = functions.restored(payload, isUrgent);
             if (policy.equals("flush")) {

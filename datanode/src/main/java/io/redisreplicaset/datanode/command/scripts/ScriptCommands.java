@@ -47,37 +47,37 @@ public final class ScriptCommands {
                 .declaredBy((_, request) -> flagsFromSource(request))
                 .runs(ScriptCommands::evaluate));
         table.add(CommandGroup.SCRIPTING
-                .command("evalsha", -3, "2.6.0", "Runs a script that the server knows.")
+                .command("evalsha", -3, "2.6.0", "Runs a cached script, given its SHA-1 digest.")
                 .arguments("sha1 numkeys:integer [key...] [arg...]")
                 .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy(ScriptCommands::flagsFromDigest)
                 .runs(in -> run(in, known(in))));
         table.add(CommandGroup.SCRIPTING
-                .command("eval_ro", -3, "7.0.0", "Runs a script that changes nothing.")
+                .command("eval_ro", -3, "7.0.0", "Runs a read-only script.")
                 .arguments("script numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy((_, request) -> flagsFromSource(request))
                 .runs(ScriptCommands::evaluate));
         table.add(CommandGroup.SCRIPTING
-                .command("evalsha_ro", -3, "7.0.0", "Runs a script that the server knows, and that changes nothing.")
+                .command("evalsha_ro", -3, "7.0.0", "Runs a cached read-only script, given its SHA-1 digest.")
                 .arguments("sha1 numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy(ScriptCommands::flagsFromDigest)
                 .runs(in -> run(in, known(in))));
         table.add(CommandGroup.SCRIPTING
-                .command("script", -2, "2.6.0", "Keeps and ends scripts.")
+                .command("script", -2, "2.6.0", "Manages the script cache and running scripts.")
                 .sub(
-                        named("debug", 3, "3.2.0", "Would turn the debugger on.")
+                        named("debug", 3, "3.2.0", "Accepts only NO: this server has no script debugger.")
                                 .arguments("mode(YES|SYNC|NO)")
                                 .help("(YES|SYNC|NO)", "Set the debug mode for subsequent scripts executed.")
                                 .complexity("O(1)")
                                 .flags(NOSCRIPT),
                         ScriptCommands::debug)
                 .sub(
-                        named("exists", -3, "2.6.0", "Which scripts the server knows.")
+                        named("exists", -3, "2.6.0", "Checks which of the given digests are in the script cache.")
                                 .arguments("sha1...")
                                 .help(
                                         "<sha1> [<sha1> ...]",
@@ -87,7 +87,7 @@ public final class ScriptCommands {
                                 .flags(NOSCRIPT),
                         ScriptCommands::exists)
                 .sub(
-                        named("flush", -2, "2.6.0", "Forgets all scripts.")
+                        named("flush", -2, "2.6.0", "Empties the script cache.")
                                 .arguments("[async(ASYNC|SYNC)@6.2.0]")
                                 .help("[ASYNC|SYNC]", """
                                 Flush the Lua scripts cache. Very dangerous on replicas.
@@ -102,7 +102,7 @@ public final class ScriptCommands {
                                 .replicatesWhen((node, _) -> node.runtimeState().replicatesChanges()),
                         ScriptCommands::flush)
                 .sub(
-                        named("kill", 2, "2.6.0", "Ends the script that runs.")
+                        named("kill", 2, "2.6.0", "Aborts the running script, unless it has written data.")
                                 .help("", "Kill the currently executing Lua script.")
                                 .complexity("O(1)")
                                 .hints("request_policy:all_shards", "response_policy:one_succeeded")
@@ -112,12 +112,13 @@ public final class ScriptCommands {
                             in.reply().ok();
                         })
                 .sub(
-                        named("load", 3, "2.6.0", "Keeps a script, and tells its digest.")
+                        named("load", 3, "2.6.0", "Caches a script and returns its SHA-1 digest.")
                                 .arguments("script")
                                 .help("<script>", "Load a script into the scripts cache without executing it.")
                                 .complexity("O(N)")
                                 .hints("request_policy:all_nodes", "response_policy:all_succeeded")
-                                // Before 7.0 Redis sends LOAD and FLUSH to its replicas.
+                                // Allowed in the replication stream: Redis before 7.0 replicates SCRIPT LOAD and SCRIPT
+                                // FLUSH.
                                 .flags(NOSCRIPT, STALE, FRAMES_HISTORY)
                                 .replicatesWhen((node, _) -> node.runtimeState().replicatesChanges()),
                         ScriptCommands::load)
@@ -147,7 +148,8 @@ public final class ScriptCommands {
         try {
             run(in, script);
         } finally {
-            // Replicate the script's source only after it has run; earlier, that would count as a write by the script.
+            // Send the script's source to replicas only after the script has run. Sent earlier, it would be mistaken
+            // for a write made by the script.
             in.node().runtimeState().scriptEvaluated(in, script.digest(), source);
         }
     }

@@ -95,12 +95,12 @@ public final class SentinelCommands {
     /// A stub of SENTINEL, so that ACL rules can name it even on a node without a Sentinel.
     public static CommandSpec forRules() {
         return sentinelCommand((_, subcommand) -> {
-            throw new IllegalStateException("no Sentinel is there for " + subcommand);
+            throw new IllegalStateException("the ACL stub of SENTINEL cannot run " + subcommand);
         });
     }
 
     private static CommandSpec sentinelCommand(BiConsumer<Invocation, Subcommand> run) {
-        CommandBuilder command = always(CommandGroup.SENTINEL.command("sentinel", -2, "2.8.4", "Asks a Sentinel."))
+        CommandBuilder command = always(CommandGroup.SENTINEL.command("sentinel", -2, "2.8.4", "Queries and controls a Sentinel."))
                 .flags(ADMIN);
         for (Subcommand each : Subcommand.values()) {
             command.sub(
@@ -171,7 +171,7 @@ public final class SentinelCommands {
                 elements.forEach(element -> write(reply, element));
             }
             case RespValue.NumberText _, RespValue.Bool _, RespValue.Push _ ->
-                throw new IllegalStateException("no Sentinel answers with " + value);
+                throw new IllegalStateException("unsupported Sentinel reply type: " + value);
         }
     }
 
@@ -206,7 +206,8 @@ public final class SentinelCommands {
         names.forEach(in.reply()::bulk);
     }
 
-    /// Never saves, because an empty RDB file could overwrite that of a server in the same directory.
+    /// SHUTDOWN on a Sentinel. It never saves: an empty RDB file could overwrite that of a server in the same
+    /// directory.
     private static void shutdown(Invocation in) {
         if (!SHUTDOWN_OPTIONS.containsAll(lowerCaseArguments(in))) {
             throw ErrorReply.syntax();

@@ -45,7 +45,7 @@ final class SetAlgebra {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SET
-                .command("sinter", -2, "1.0.0", "Members that all of the sets have.")
+                .command("sinter", -2, "1.0.0", "Returns the members that are in all of the sets.")
                 .arguments("key...")
                 .complexity("O(N*M)")
                 .hints("nondeterministic_output_order")
@@ -57,7 +57,7 @@ final class SetAlgebra {
                         "sinterstore",
                         -3,
                         "1.0.0",
-                        "Members that all of the sets have. They become a set of their own.")
+                        "Stores the result of SINTER in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N*M)")
                 .flags(WRITE, DENYOOM)
@@ -65,7 +65,7 @@ final class SetAlgebra {
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(INTERSECTION)));
         table.add(CommandGroup.SET
-                .command("sunion", -2, "1.0.0", "Members that any of the sets has.")
+                .command("sunion", -2, "1.0.0", "Returns the members that are in any of the sets.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
@@ -74,7 +74,7 @@ final class SetAlgebra {
                 .runs(replying(SetAlgebra::unite)));
         table.add(CommandGroup.SET
                 .command(
-                        "sunionstore", -3, "1.0.0", "Members that any of the sets has. They become a set of their own.")
+                        "sunionstore", -3, "1.0.0", "Stores the result of SUNION in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
@@ -82,7 +82,7 @@ final class SetAlgebra {
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(SetAlgebra::unite)));
         table.add(CommandGroup.SET
-                .command("sdiff", -2, "1.0.0", "Members of the first set that no other has.")
+                .command("sdiff", -2, "1.0.0", "Returns the members that are only in the first set.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
@@ -94,7 +94,7 @@ final class SetAlgebra {
                         "sdiffstore",
                         -3,
                         "1.0.0",
-                        "Members of the first set that no other has. They become a set of their own.")
+                        "Stores the result of SDIFF in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
@@ -102,7 +102,7 @@ final class SetAlgebra {
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(SetAlgebra::subtract)));
         table.add(CommandGroup.SET
-                .command("sintercard", -3, "7.0.0", "How many members all of the sets have.")
+                .command("sintercard", -3, "7.0.0", "Counts the members that are in all of the sets.")
                 .arguments("numkeys:integer key... [LIMIT=limit:integer]")
                 .complexity("O(N*M)")
                 .flags(READONLY)

@@ -49,7 +49,7 @@ public final class SetCommands {
                 .key(2, KeyUse.ADDS)
                 .runs(SetCommands::move));
         table.add(CommandGroup.SET
-                .command("sismember", 3, "1.0.0", "Whether something is a member.")
+                .command("sismember", 3, "1.0.0", "Checks whether a set contains a value.")
                 .arguments("key member")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -57,7 +57,7 @@ public final class SetCommands {
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(contains(in, in.set(in.lookupRead(1)), 2) ? 1 : 0)));
         table.add(CommandGroup.SET
-                .command("smismember", -3, "6.2.0", "Which of several are members.")
+                .command("smismember", -3, "6.2.0", "Checks which of several values a set contains.")
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
@@ -65,7 +65,7 @@ public final class SetCommands {
                 .prefetchesElement(2)
                 .runs(SetCommands::areMembers));
         table.add(CommandGroup.SET
-                .command("scard", 2, "1.0.0", "How many members a set has.")
+                .command("scard", 2, "1.0.0", "Counts the members of a set.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -75,7 +75,7 @@ public final class SetCommands {
                     in.reply().integer(set == null ? 0 : set.size());
                 }));
         table.add(CommandGroup.SET
-                .command("smembers", 2, "1.0.0", "All members.")
+                .command("smembers", 2, "1.0.0", "Lists the members of a set.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
@@ -83,7 +83,7 @@ public final class SetCommands {
                 .key(KeyUse.READS)
                 .runs(SetCommands::members));
         table.add(CommandGroup.SET
-                .command("sscan", -3, "2.8.0", "Walks over the members, a few at a time.")
+                .command("sscan", -3, "2.8.0", "Returns the next batch of set members for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

@@ -35,7 +35,7 @@ final class SetRandomCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SET
-                .command("spop", -2, "1.0.0", "Members drawn at random, which are removed.")
+                .command("spop", -2, "1.0.0", "Pops random members from a set.")
                 .arguments("key [count:integer@3.2.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
@@ -43,7 +43,7 @@ final class SetRandomCommands {
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(SetRandomCommands::pop));
         table.add(CommandGroup.SET
-                .command("srandmember", -2, "1.0.0", "Members drawn at random.")
+                .command("srandmember", -2, "1.0.0", "Picks set members at random.")
                 .arguments("key [count:integer@2.6.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

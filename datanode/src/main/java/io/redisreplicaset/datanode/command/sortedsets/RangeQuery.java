@@ -27,7 +27,7 @@ record RangeQuery(
         long max) {
     /// The type of the range bounds: ranks, scores or members (lex).
     enum Kind {
-        /// Chosen by ZRANGE's BYSCORE or BYLEX option.
+        /// The range type is not fixed by the command. ZRANGE selects it with BYSCORE or BYLEX, and defaults to ranks.
         ANY,
         POSITIONS,
         SCORES,
@@ -93,7 +93,9 @@ record RangeQuery(
         return new RangeQuery(kind, isReversed, showsScores, first, last, 0, 0, offset, max);
     }
 
-    /// @param isUpper whether this is the range's upper bound, which lies after equal scores if it is inclusive
+    /// Parses one bound of a score range; a `(` prefix makes it exclusive.
+    ///
+    /// @param isUpper whether this is the upper bound. An inclusive upper bound sorts after members with that score
     private static RangeBound score(byte[] text, boolean isUpper) {
         boolean isOutside = text.length > 0 && text[0] == '(';
         int from = isOutside ? 1 : 0;

@@ -81,7 +81,7 @@ final class SortedSetAlgebra {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SORTED_SET
-                .command("zunion", -3, "6.2.0", "Members that any of the sets has.")
+                .command("zunion", -3, "6.2.0", "Returns the members that are in any of the sorted sets.")
                 .arguments("""
                         numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
                         [WITHSCORES]
@@ -95,7 +95,7 @@ final class SortedSetAlgebra {
                         "zunionstore",
                         -4,
                         "2.0.0",
-                        "Members that any of the sets has. They become a sorted set of their own.")
+                        "Stores the result of ZUNION in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
                         [AGGREGATE=aggregate(SUM|MIN|MAX)]
@@ -106,7 +106,7 @@ final class SortedSetAlgebra {
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.UNION)));
         table.add(CommandGroup.SORTED_SET
-                .command("zinter", -3, "6.2.0", "Members that all of the sets have.")
+                .command("zinter", -3, "6.2.0", "Returns the members that are in all of the sorted sets.")
                 .arguments("""
                         numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
                         [WITHSCORES]
@@ -120,7 +120,7 @@ final class SortedSetAlgebra {
                         "zinterstore",
                         -4,
                         "2.0.0",
-                        "Members that all of the sets have. They become a sorted set of their own.")
+                        "Stores the result of ZINTER in a key.")
                 .arguments("""
                         destination:key numkeys:integer key:key1... [WEIGHTS=weight:integer...]
                         [AGGREGATE=aggregate(SUM|MIN|MAX)]
@@ -131,7 +131,7 @@ final class SortedSetAlgebra {
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.INTER)));
         table.add(CommandGroup.SORTED_SET
-                .command("zdiff", -3, "6.2.0", "Members of the first set that no other has.")
+                .command("zdiff", -3, "6.2.0", "Returns the members that are only in the first sorted set.")
                 .arguments("numkeys:integer key... [WITHSCORES]")
                 .complexity("O(L + (N-K)log(N))")
                 .flags(READONLY)
@@ -142,7 +142,7 @@ final class SortedSetAlgebra {
                         "zdiffstore",
                         -4,
                         "6.2.0",
-                        "Members of the first set that no other has. They become a sorted set of their own.")
+                        "Stores the result of ZDIFF in a key.")
                 .arguments("destination:key numkeys:integer key:key1...")
                 .complexity("O(L + (N-K)log(N))")
                 .flags(WRITE, DENYOOM)
@@ -150,7 +150,7 @@ final class SortedSetAlgebra {
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.DIFF)));
         table.add(CommandGroup.SORTED_SET
-                .command("zintercard", -3, "7.0.0", "How many members all of the sets have.")
+                .command("zintercard", -3, "7.0.0", "Counts the members that are in all of the sorted sets.")
                 .arguments("numkeys:integer key... [LIMIT=limit:integer]")
                 .complexity("O(N*K)")
                 .flags(READONLY)
@@ -224,14 +224,14 @@ final class SortedSetAlgebra {
     private static DoubleBinaryOperator aggregate(Invocation in, int index) {
         return switch (Ascii.lowerCase(in.text(index))) {
             case "sum" -> SortedSetAlgebra::sum;
-            // Keep the first of 0 and -0, whereas Math.min would always choose -0.
+            // Not Math.min: when the scores are 0 and -0, the earlier one must win, but Math.min always returns -0.
             case "min" -> (before, next) -> next < before ? next : before;
             case "max" -> (before, next) -> next > before ? next : before;
             default -> throw ErrorReply.syntax();
         };
     }
 
-    /// The sum of +inf and -inf is 0 instead of NaN.
+    /// Adds two scores for AGGREGATE SUM. As in Redis, +inf plus -inf gives 0 instead of NaN.
     private static double sum(double one, double other) {
         double sum = one + other;
         return Double.isNaN(sum) ? 0 : sum;

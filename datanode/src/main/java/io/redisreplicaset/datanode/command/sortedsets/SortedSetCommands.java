@@ -41,7 +41,7 @@ public final class SortedSetCommands {
                 .prefetchesElement(2)
                 .runs(SortedSetCommands::remove));
         table.add(CommandGroup.SORTED_SET
-                .command("zcard", 2, "1.2.0", "How many members a sorted set has.")
+                .command("zcard", 2, "1.2.0", "Counts the members of a sorted set.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -51,7 +51,7 @@ public final class SortedSetCommands {
                     in.reply().integer(set == null ? 0 : set.size());
                 }));
         table.add(CommandGroup.SORTED_SET
-                .command("zscore", 3, "1.2.0", "The score of a member.")
+                .command("zscore", 3, "1.2.0", "Returns a member's score.")
                 .arguments("key member")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -59,7 +59,7 @@ public final class SortedSetCommands {
                 .prefetchesElement(2)
                 .runs(in -> replyScore(in, in.sortedSet(in.lookupRead(1)), 2)));
         table.add(CommandGroup.SORTED_SET
-                .command("zmscore", -3, "6.2.0", "The scores of several members.")
+                .command("zmscore", -3, "6.2.0", "Returns the scores of several members.")
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
@@ -67,7 +67,7 @@ public final class SortedSetCommands {
                 .prefetchesElement(2)
                 .runs(SortedSetCommands::scores));
         table.add(CommandGroup.SORTED_SET
-                .command("zrank", 3, "2.0.0", "How many members come before one.")
+                .command("zrank", 3, "2.0.0", "Returns a member's rank, counted from the lowest score.")
                 .arguments("key member")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
@@ -75,7 +75,7 @@ public final class SortedSetCommands {
                 .prefetchesElement(2)
                 .runs(in -> rank(in, false)));
         table.add(CommandGroup.SORTED_SET
-                .command("zrevrank", 3, "2.0.0", "How many members come behind one.")
+                .command("zrevrank", 3, "2.0.0", "Returns a member's rank, counted from the highest score.")
                 .arguments("key member")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
@@ -83,7 +83,7 @@ public final class SortedSetCommands {
                 .prefetchesElement(2)
                 .runs(in -> rank(in, true)));
         table.add(CommandGroup.SORTED_SET
-                .command("zscan", -3, "2.8.0", "Walks over the members, a few at a time.")
+                .command("zscan", -3, "2.8.0", "Returns the next batch of sorted set members for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
@@ -91,7 +91,7 @@ public final class SortedSetCommands {
                 .key(KeyUse.READS)
                 .runs(SortedSetCommands::scan));
         table.add(CommandGroup.SORTED_SET
-                .command("zrandmember", -2, "6.2.0", "Members drawn at random.")
+                .command("zrandmember", -2, "6.2.0", "Picks sorted set members at random.")
                 .arguments("key [options(count:integer [WITHSCORES])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

@@ -26,7 +26,7 @@ final class SortedSetRanges {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SORTED_SET
-                .command("zrange", -4, "1.2.0", "Members from one place to another.")
+                .command("zrange", -4, "1.2.0", "Returns the members in a rank, score or lexicographic range.")
                 .arguments("""
                         key start stop [sortby(BYSCORE|BYLEX)@6.2.0] [REV@6.2.0]
                         [LIMIT=offset_count(offset:integer count:integer)@6.2.0] [WITHSCORES]
@@ -79,7 +79,7 @@ final class SortedSetRanges {
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.MEMBERS, true)));
         table.add(CommandGroup.SORTED_SET
-                .command("zrangestore", -5, "6.2.0", "Copies a range to a sorted set of its own.")
+                .command("zrangestore", -5, "6.2.0", "Stores the result of ZRANGE in a key.")
                 .arguments("""
                         dst:key src:key1 min max [sortby(BYSCORE|BYLEX)] [REV]
                         [LIMIT=offset_count(offset:integer count:integer)]
@@ -90,35 +90,35 @@ final class SortedSetRanges {
                 .key(2, KeyUse.READS)
                 .runs(SortedSetRanges::store));
         table.add(CommandGroup.SORTED_SET
-                .command("zcount", 4, "2.0.0", "How many members have a score between two.")
+                .command("zcount", 4, "2.0.0", "Counts the members in a score range.")
                 .arguments("key min:double max:double")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(counting(RangeQuery.Kind.SCORES)));
         table.add(CommandGroup.SORTED_SET
-                .command("zlexcount", 4, "2.8.9", "How many members lie between two.")
+                .command("zlexcount", 4, "2.8.9", "Counts the members in a lexicographic range.")
                 .arguments("key min max")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(counting(RangeQuery.Kind.MEMBERS)));
         table.add(CommandGroup.SORTED_SET
-                .command("zremrangebyrank", 4, "2.0.0", "Removes the members from one place to another.")
+                .command("zremrangebyrank", 4, "2.0.0", "Removes the members in a rank range.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(removing(RangeQuery.Kind.POSITIONS)));
         table.add(CommandGroup.SORTED_SET
-                .command("zremrangebyscore", 4, "1.2.0", "Removes the members from one place to another.")
+                .command("zremrangebyscore", 4, "1.2.0", "Removes the members in a score range.")
                 .arguments("key min:double max:double")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(removing(RangeQuery.Kind.SCORES)));
         table.add(CommandGroup.SORTED_SET
-                .command("zremrangebylex", 4, "2.8.9", "Removes the members from one place to another.")
+                .command("zremrangebylex", 4, "2.8.9", "Removes the members in a lexicographic range.")
                 .arguments("key min max")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)
@@ -199,12 +199,14 @@ final class SortedSetRanges {
         in.reply().integer(positions.size());
     }
 
-    /// A lex range is well defined only if all scores are equal. Otherwise its result depends on the listpack or tree
-    /// layout, which differs on a replica or after a restart.
+    /// Whether this is a BYLEX range over members with different scores. Its result then depends on the in-memory
+    /// layout (listpack or tree), which can differ on a replica or after a restart, so it is propagated by rank.
     private static boolean dependsOnLayout(RangeQuery query, SortedSetValue set) {
         return query.kind() == RangeQuery.Kind.MEMBERS && !set.hasOneScore();
     }
 
+    /// Propagates a range command with the resolved ranks as its bounds, so that replicas select the same members.
+    ///
     /// @param head the command name and the arguments before the two ranks
     private static void propagateByRank(Invocation in, RangeQuery.Positions positions, byte[]... head) {
         boolean isEmpty = positions.size() == 0;

@@ -21,7 +21,7 @@ final class ZaddCommand {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.SORTED_SET
-                .command("zadd", -4, "1.2.0", "Gives members their scores.")
+                .command("zadd", -4, "1.2.0", "Sets the scores of sorted set members, adding those that are missing.")
                 .arguments("""
                         key [condition(NX|XX)@3.0.2] [comparison(GT|LT)@6.2.0] [CH=change:token@3.0.2]
                         [INCR=increment:token@3.0.2] score_member(score:double member)...

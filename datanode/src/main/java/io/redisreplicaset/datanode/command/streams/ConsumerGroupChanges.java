@@ -14,8 +14,8 @@ import io.redisreplicaset.datanode.value.StreamReader;
 import io.redisreplicaset.datanode.value.StreamValue;
 import org.jspecify.annotations.Nullable;
 
-/// One command's changes to a consumer group. Its effects are propagated instead of the command, whose result depends
-/// on the time and on earlier consumers.
+/// Applies one command's changes to a consumer group, and propagates them as XCLAIM and XGROUP commands. The original
+/// command is not propagated, because its result depends on the clock and on what other consumers have read.
 final class ConsumerGroupChanges {
     /// The maximum number of entries delivered at once. Each becomes a propagated XCLAIM, which stays on the heap until
     /// the command ends. The consumer gets the rest with its next request.
@@ -72,7 +72,8 @@ final class ConsumerGroupChanges {
         return added;
     }
 
-    /// The claiming consumer. It is created, or its seen time updated, only when it claims its first entry.
+    /// The consumer that XCLAIM or XAUTOCLAIM assigns entries to. Looked up lazily, so that it is created, or its
+    /// seen time updated, only if an entry is actually claimed.
     private ConsumerReader claimant() {
         ConsumerReader known = claimant;
         if (known == null) {

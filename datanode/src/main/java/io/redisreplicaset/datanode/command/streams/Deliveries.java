@@ -46,8 +46,8 @@ final class Deliveries {
         return streams;
     }
 
-    /// Starts on a stream. If its key is repeated in the request, first records the deliveries so far, which determine
-    /// the next entries.
+    /// Called before XREADGROUP reads each stream key. If the request names the same key twice, first commits the
+    /// deliveries so far to the group, so that the same entries are not delivered again.
     void begin(int keyIndex) {
         if (!keys.add(new KeyBytes(in.bytes(keyIndex)))) {
             commit();
@@ -132,10 +132,11 @@ final class Deliveries {
         return options.needsNoAcknowledgement() || work.group.hasRoomFor(newEntries + entries);
     }
 
-    /// The number of further entries whose delivery can be propagated. The next request gets the rest.
+    /// How many more entries XREADGROUP may deliver now. Each is propagated as an XCLAIM, which uses heap budget.
+    /// The consumer gets the rest with its next request.
     ///
-    /// @throws io.redisreplicaset.datanode.command.ErrorReply if that is 0, and an empty reply would wrongly mean
-    ///     "no entries"
+    /// @throws io.redisreplicaset.datanode.command.ErrorReply if none fit and the reply is still empty, which the
+    ///     client would take to mean "no entries"
     long maxEntries(ConsumerGroupChanges work) {
         long max = options.needsNoAcknowledgement() ? Long.MAX_VALUE : budget.commandsOf(propagatedSize(work));
         if (max == 0 && streams == 0) {

@@ -36,7 +36,7 @@ final class GroupClaims {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.STREAM
-                .command("xclaim", -6, "5.0.0", "Gives pending entries to another consumer.")
+                .command("xclaim", -6, "5.0.0", "Transfers pending entries to another consumer.")
                 .arguments("""
                         key group consumer min-idle-time 'ID'... [IDLE=ms:integer]
                         [TIME=unix-time-milliseconds:unix-time] [RETRYCOUNT=count:integer] [FORCE] [JUSTID]
@@ -48,7 +48,7 @@ final class GroupClaims {
                 .key(KeyUse.UPDATES)
                 .runs(GroupClaims::claim));
         table.add(CommandGroup.STREAM
-                .command("xautoclaim", -6, "6.2.0", "Gives entries that are pending for long to another consumer.")
+                .command("xautoclaim", -6, "6.2.0", "Scans for idle pending entries and transfers them to a consumer.")
                 .arguments("key group consumer min-idle-time start [COUNT=count:integer] [JUSTID]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
@@ -152,7 +152,7 @@ final class GroupClaims {
             in.reply().truncate(end); // an entry that does not fit the reply is not claimed
         }
         if (isFurther && in.dirty() == dirtyBefore) {
-            work.propagateLastId(); // otherwise each propagated XCLAIM carries LASTID
+            work.propagateLastId(); // no XCLAIM was propagated that would carry the new LASTID
             in.changed();
         }
         in.reply().insertArrayHeader(mark, claimed);

@@ -29,34 +29,33 @@ final class GroupCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.STREAM
-                .command("xgroup", -2, "5.0.0", "Makes, changes and removes consumer groups.")
+                .command("xgroup", -2, "5.0.0", "Manages consumer groups.")
                 .sub(
-                        named("create", -5, "5.0.0", "Makes a consumer group.")
+                        named("create", -5, "5.0.0", "Adds a consumer group to a stream.")
                                 .arguments("""
                                 key groupname id('ID'|'$'=new_id:token) [MKSTREAM] [ENTRIESREAD=entries_read:integer]
                                 """)
                                 .help("<key> <groupname> <id|$> [option]", """
-                                Make a group that goes on behind an id. Options:
-                                MKSTREAM makes the stream, too; ENTRIESREAD says how many entries the group has read.
+                                Create a group that reads after an id. MKSTREAM creates a missing stream;
+                                ENTRIESREAD sets how many entries the group has read.
                                 """)
                                 .complexity("O(1)")
                                 .flags(WRITE, DENYOOM)
                                 .key(2, KeyUse.ADDS),
                         GroupCommands::create)
                 .sub(
-                        named("createconsumer", 5, "6.2.0", "Makes a consumer.")
+                        named("createconsumer", 5, "6.2.0", "Adds a consumer to a group.")
                                 .arguments("key groupname consumername")
-                                .help("<key> <groupname> <consumer>", "Make a consumer.")
+                                .help("<key> <groupname> <consumer>")
                                 .complexity("O(1)")
                                 .flags(WRITE, DENYOOM)
                                 .key(2, KeyUse.ADDS),
                         GroupCommands::createConsumer)
                 .sub(
-                        named("delconsumer", 5, "5.0.0", "Removes a consumer.")
+                        named("delconsumer", 5, "5.0.0", "Removes a consumer and its pending entries.")
                                 .arguments("key groupname consumername")
                                 .help(
-                                        "<key> <groupname> <consumer>",
-                                        "Remove a consumer with all that it has not acknowledged.")
+                                        "<key> <groupname> <consumer>")
                                 .complexity("O(1)")
                                 .flags(WRITE, FREES_MEMORY)
                                 .key(2, KeyUse.REMOVES),
@@ -64,7 +63,7 @@ final class GroupCommands {
                 .sub(
                         named("destroy", 4, "5.0.0", "Removes a consumer group.")
                                 .arguments("key groupname")
-                                .help("<key> <groupname>", "Remove a group.")
+                                .help("<key> <groupname>")
                                 .complexity("O(N)")
                                 .flags(WRITE, FREES_MEMORY)
                                 .key(2, KeyUse.REMOVES),
@@ -73,8 +72,7 @@ final class GroupCommands {
                         named("setid", -5, "5.0.0", "Changes the last delivered id of a group.")
                                 .arguments("key groupname id('ID'|'$'=new_id:token) [ENTRIESREAD=entries_read:integer]")
                                 .help(
-                                        "<key> <groupname> <id|$> [ENTRIESREAD entries_read]",
-                                        "Let a group go on behind another id.")
+                                        "<key> <groupname> <id|$> [ENTRIESREAD entries_read]")
                                 .complexity("O(1)")
                                 .flags(WRITE)
                                 .key(2, KeyUse.UPDATES),
@@ -82,14 +80,14 @@ final class GroupCommands {
                 .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
         table.add(CommandGroup.STREAM
-                .command("xack", -4, "5.0.0", "Acknowledges entries, which are pending no more.")
+                .command("xack", -4, "5.0.0", "Acknowledges entries, so that they are no longer pending.")
                 .arguments("key group 'ID'...")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.UPDATES)
                 .runs(GroupCommands::acknowledge));
         table.add(CommandGroup.STREAM
-                .command("xpending", -3, "5.0.0", "What consumers have not acknowledged.")
+                .command("xpending", -3, "5.0.0", "Reports the entries that were delivered but not acknowledged.")
                 .arguments("key group [filters([IDLE=min-idle-time:integer@6.2.0] start end count:integer [consumer])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

@@ -13,7 +13,8 @@ final class RadixTreeShape {
     /// The number of stream nodes examined; the result is extrapolated for longer streams.
     private static final int MAX_SAMPLED_NODES = 4096;
 
-    /// A stack of the byte depths at which the current ID's path branches, shallowest first.
+    /// The open branch nodes of the simulated radix tree: a stack of the byte positions at which earlier stream IDs
+    /// diverge from the current one, lowest first.
     private final int[] forks = new int[ID_BYTES + 1];
 
     private int depth;
@@ -50,12 +51,14 @@ final class RadixTreeShape {
                 : Long.BYTES + Long.numberOfLeadingZeros(one.sequence() ^ other.sequence()) / Byte.SIZE;
     }
 
-    /// Counts a leaf below the branch at depth `fork`, plus a node for any bytes between them.
+    /// Counts the radix tree nodes for one stream ID that branches off at byte position `fork`: a leaf, plus a
+    /// compressed node if the ID has more bytes.
     private void leaf(int fork) {
         nodes += 1 + (ID_BYTES > fork + 1 ? 1 : 0);
     }
 
-    /// Records that the next ID diverges at depth `at`, and counts the deeper branches, which are now complete.
+    /// Records that the next stream ID first differs from the current one at byte `at`. IDs are sorted, so radix
+    /// tree branches below that byte get no more children, and their nodes are counted now.
     private void branch(int at) {
         while (depth > 0 && forks[depth - 1] > at) {
             int done = forks[--depth];

@@ -118,7 +118,8 @@ final class ReadOptions {
         return keyIndex + keys;
     }
 
-    /// Must list every option of [#parse(int)] that takes arguments. As in Redis, XREADGROUP's keys count as read-only.
+    /// The key spec of XREAD and XREADGROUP. To find STREAMS, it must list every option of [#parse(int)] that takes
+    /// arguments. As in Redis, XREADGROUP's keys count as read-only.
     static KeySpec keySpec(int reportedFrom) {
         return new KeySpec.HalfAfterOption(
                 "streams", reportedFrom, Map.of("block", 1, "count", 1, "group", 2), KeyUse.READS);

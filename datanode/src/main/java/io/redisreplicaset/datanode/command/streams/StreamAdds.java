@@ -40,7 +40,7 @@ final class StreamAdds {
                 .key(KeyUse.UPDATES)
                 .runs(StreamAdds::add));
         table.add(CommandGroup.STREAM
-                .command("xtrim", -4, "5.0.0", "Removes the first entries of a stream.")
+                .command("xtrim", -4, "5.0.0", "Removes the oldest entries of a stream.")
                 .arguments("""
                         key
                         trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]

@@ -23,7 +23,7 @@ public final class StreamCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.STREAM
-                .command("xlen", 2, "5.0.0", "How many entries a stream has.")
+                .command("xlen", 2, "5.0.0", "Counts the entries of a stream.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -33,14 +33,14 @@ public final class StreamCommands {
                     in.reply().integer(stream == null ? 0 : stream.size());
                 }));
         table.add(CommandGroup.STREAM
-                .command("xrange", -4, "5.0.0", "The entries from one id to another.")
+                .command("xrange", -4, "5.0.0", "Returns the entries between two ids.")
                 .arguments("key start end [COUNT=count:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> range(in, false)));
         table.add(CommandGroup.STREAM
-                .command("xrevrange", -4, "5.0.0", "The entries from one id to another, the last one first.")
+                .command("xrevrange", -4, "5.0.0", "Returns the entries between two ids, newest first.")
                 .arguments("key end start [COUNT=count:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)

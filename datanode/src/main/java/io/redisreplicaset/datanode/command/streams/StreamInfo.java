@@ -20,7 +20,7 @@ import io.redisreplicaset.datanode.value.StreamReader;
 import io.redisreplicaset.datanode.value.StreamValue;
 import java.util.Iterator;
 
-/// XINFO.
+/// XINFO: describes a stream, its consumer groups and their consumers.
 final class StreamInfo {
     private static final long DEFAULT_COUNT = 10;
 
@@ -28,30 +28,29 @@ final class StreamInfo {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.STREAM
-                .command("xinfo", -2, "5.0.0", "Tells of streams, their groups and consumers.")
+                .command("xinfo", -2, "5.0.0", "Describes streams, consumer groups and consumers.")
                 .sub(
-                        named("consumers", 4, "5.0.0", "Tells of the consumers of a group.")
+                        named("consumers", 4, "5.0.0", "Describes the consumers of a group.")
                                 .arguments("key groupname")
-                                .help("<key> <groupname>", "Tell of the consumers of a group.")
+                                .help("<key> <groupname>")
                                 .complexity("O(1)")
                                 .hints("nondeterministic_output")
                                 .flags(READONLY)
                                 .key(2, KeyUse.READS),
                         StreamInfo::consumers)
                 .sub(
-                        named("groups", 3, "5.0.0", "Tells of the groups of a stream.")
+                        named("groups", 3, "5.0.0", "Describes the consumer groups of a stream.")
                                 .arguments("key")
-                                .help("<key>", "Tell of the groups of a stream.")
+                                .help("<key>")
                                 .complexity("O(1)")
                                 .flags(READONLY)
                                 .key(2, KeyUse.READS),
                         StreamInfo::groups)
                 .sub(
-                        named("stream", -3, "5.0.0", "Tells of a stream.")
+                        named("stream", -3, "5.0.0", "Describes a stream; FULL includes its entries, groups and consumers.")
                                 .arguments("key [FULL=full([COUNT=count:integer])]")
                                 .help(
-                                        "<key> [FULL [COUNT <count>]",
-                                        "Tell of a stream; with FULL also its entries, groups and consumers.")
+                                        "<key> [FULL [COUNT <count>]")
                                 .complexity("O(1)")
                                 .flags(READONLY)
                                 .key(2, KeyUse.READS),

@@ -30,7 +30,7 @@ final class StreamReads {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.STREAM
-                .command("xread", -4, "5.0.0", "The entries of streams behind an id, or the next ones to come.")
+                .command("xread", -4, "5.0.0", "Reads the stream entries after an id, optionally blocking for new ones.")
                 .arguments("[COUNT=count:integer] [BLOCK=milliseconds:integer] STREAMS=streams(key... 'ID'...)")
                 .complexity("O(N)")
                 .flags(READONLY, BLOCKING)
@@ -38,7 +38,7 @@ final class StreamReads {
                 .runs(StreamReads::read));
         table.add(CommandGroup.STREAM
                 .command(
-                        "xreadgroup", -7, "5.0.0", "Entries of streams for a consumer of a group, or the next to come.")
+                        "xreadgroup", -7, "5.0.0", "Reads stream entries as a consumer of a group, optionally blocking for new ones.")
                 .arguments("""
                         GROUP=group_consumer(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]
                         [NOACK] STREAMS=streams(key... 'ID'...)

@@ -93,7 +93,7 @@ final class TrimOptions {
                 "syntax error, LIMIT cannot be used without specifying a trimming strategy");
         StreamCommands.require(isAdd || boundAt != 0, "syntax error, XTRIM must be called with a trimming strategy");
         if (in.client().isUpstream()) {
-            limit = 0; // the master propagates an exact threshold
+            limit = 0; // no LIMIT on a replica: the master has sent the exact threshold to trim to
             return;
         }
         StreamCommands.require(
@@ -172,7 +172,8 @@ final class TrimOptions {
         return words;
     }
 
-    /// The base id of the first stream node, or the maximum id if there is no node.
+    /// The MINID threshold that reproduces an approximate trim on replicas: the id at which the first remaining
+    /// stream node starts, or the maximum id if no node remains.
     private static StreamId firstOf(StreamValue stream) {
         StreamId base = stream.base();
         return base == null ? StreamId.LAST : base;

@@ -19,7 +19,7 @@ final class LcsCommand {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.STRING
-                .command("lcs", -3, "7.0.0", "The longest sequence that two strings have in common.")
+                .command("lcs", -3, "7.0.0", "Computes the longest common subsequence of two strings.")
                 .arguments("key1:key key2:key [LEN] [IDX] [MINMATCHLEN=len:integer] [WITHMATCHLEN]")
                 .complexity("O(N*M)")
                 .flags(READONLY)
@@ -70,7 +70,8 @@ final class LcsCommand {
         Options options = Options.parse(in);
         long firstLength = first == null ? 0 : first.length();
         long secondLength = second == null ? 0 : second.length();
-        // Redis allocates 4 bytes per table cell. This server needs far less, but rejects the same inputs.
+        // Apply Redis's size limit, which assumes 4 bytes per cell of the LCS table. This server needs far less memory,
+        // but rejects the same inputs for compatibility.
         long cells = (firstLength + 1) * (secondLength + 1);
         if (cells > in.node().settings().whole(Directives.PROTO_MAX_BULK_BYTES) / Integer.BYTES) {
             throw new ErrorReply("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");

@@ -22,7 +22,7 @@ final class LongestCommonSubsequence {
     LongestCommonSubsequence(byte[] first, byte[] second) {
         this.first = first;
         this.second = second;
-        // The shorter string runs along the row, so that the row is small.
+        // Only one row of the LCS table is kept, so index it by the shorter string to save memory.
         this.isFirstInRow = first.length < second.length;
         this.shortensFirst = new BitSet(first.length * second.length);
         this.length = isFirstInRow ? fill(second, first) : fill(first, second);

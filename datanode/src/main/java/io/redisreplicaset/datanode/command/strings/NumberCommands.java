@@ -27,35 +27,35 @@ final class NumberCommands {
 
     static void register(CommandTable table) {
         table.add(CommandGroup.STRING
-                .command("incr", 2, "1.0.0", "Adds one to the number in a key.")
+                .command("incr", 2, "1.0.0", "Adds 1 to a key's integer value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, 1)));
         table.add(CommandGroup.STRING
-                .command("decr", 2, "1.0.0", "Takes one from the number in a key.")
+                .command("decr", 2, "1.0.0", "Subtracts 1 from a key's integer value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, -1)));
         table.add(CommandGroup.STRING
-                .command("incrby", 3, "1.0.0", "Adds to the number in a key.")
+                .command("incrby", 3, "1.0.0", "Adds an amount to a key's integer value.")
                 .arguments("key increment:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, in.whole(2))));
         table.add(CommandGroup.STRING
-                .command("decrby", 3, "1.0.0", "Takes from the number in a key.")
+                .command("decrby", 3, "1.0.0", "Subtracts an amount from a key's integer value.")
                 .arguments("key decrement:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(NumberCommands::decrBy));
         table.add(CommandGroup.STRING
-                .command("incrbyfloat", 3, "2.6.0", "Adds a decimal fraction to the number in a key.")
+                .command("incrbyfloat", 3, "2.6.0", "Adds a floating-point number to a key's value.")
                 .arguments("key increment:double")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
@@ -107,7 +107,7 @@ final class NumberCommands {
         StoredString value = Invocation.string(in.lookupWrite(1));
         BigDecimal before = value == null ? BigDecimal.ZERO : finite(value.bytes(), value.length());
         BigDecimal amount = finite(in.bytes(2), in.request().length(2));
-        // Both operands are parsed first, so a parse error takes precedence over this one.
+        // Check for infinity only after parsing both operands, so that "not a valid float" takes precedence.
         if (before == null || amount == null || !DecimalFraction.isInRange(DecimalFraction.sum(before, amount))) {
             throw new ErrorReply("ERR increment would produce NaN or Infinity");
         }

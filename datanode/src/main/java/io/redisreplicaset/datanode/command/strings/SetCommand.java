@@ -233,7 +233,7 @@ final class SetCommand {
     /// The key access that SET needs: it reads the old value only with GET or IFEQ.
     static KeyUse keyUse(Request request) {
         for (int i = 3; i < request.count(); i++) {
-            // IFEQ counts as a read, because a client could guess the value by comparing.
+            // For ACL checks IFEQ counts as a read, because a client could learn the value by trying comparisons.
             if (request.is(i, "get") || request.is(i, "ifeq")) {
                 return KeyUse.READS_AND_UPDATES;
             }

@@ -30,14 +30,14 @@ public final class StringCommands {
 
     public static void register(CommandTable table) {
         table.add(CommandGroup.STRING
-                .command("get", 2, "1.0.0", "The value of a key.")
+                .command("get", 2, "1.0.0", "Reads a key's string value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(StringCommands::get));
         table.add(CommandGroup.STRING
-                .command("set", -3, "1.0.0", "Gives a key a value, whatever it held.")
+                .command("set", -3, "1.0.0", "Stores a string in a key, replacing a value of any type.")
                 .arguments("""
                         key value [condition(NX|XX)@2.6.12] [GET@6.2.0]
                         [expiration(EX=seconds:integer@2.6.12|PX=milliseconds:integer@2.6.12|
@@ -51,7 +51,7 @@ public final class StringCommands {
                 .largeValue(2)
                 .runs(SetCommand::set));
         table.add(CommandGroup.STRING
-                .command("setnx", 3, "1.0.0", "Gives a key a value if it has none.")
+                .command("setnx", 3, "1.0.0", "Stores a string unless the key exists.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
@@ -59,7 +59,7 @@ public final class StringCommands {
                 .largeValue(2)
                 .runs(SetCommand::setNx));
         table.add(CommandGroup.STRING
-                .command("setex", 4, "2.0.0", "Gives a key a value and a time to live in seconds.")
+                .command("setex", 4, "2.0.0", "Stores a string with a TTL in seconds.")
                 .arguments("key seconds:integer value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
@@ -67,7 +67,7 @@ public final class StringCommands {
                 .largeValue(3)
                 .runs(SetCommand::setEx));
         table.add(CommandGroup.STRING
-                .command("psetex", 4, "2.6.0", "Gives a key a value and a time to live in milliseconds.")
+                .command("psetex", 4, "2.6.0", "Stores a string with a TTL in milliseconds.")
                 .arguments("key milliseconds:integer value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
@@ -75,7 +75,7 @@ public final class StringCommands {
                 .largeValue(3)
                 .runs(SetCommand::pSetEx));
         table.add(CommandGroup.STRING
-                .command("getset", 3, "1.0.0", "Gives a key a value and returns the one before.")
+                .command("getset", 3, "1.0.0", "Stores a string and returns the previous one.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .deprecated("6.2.0", "SET !GET")
@@ -84,21 +84,21 @@ public final class StringCommands {
                 .largeValue(2)
                 .runs(StringCommands::getSet));
         table.add(CommandGroup.STRING
-                .command("getdel", 2, "6.2.0", "The value of a key, which is then deleted.")
+                .command("getdel", 2, "6.2.0", "Reads a key's string value, then deletes the key.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::getDel));
         table.add(CommandGroup.STRING
-                .command("delifeq", 3, "9.0.0", "Deletes a key that has this value.")
+                .command("delifeq", 3, "9.0.0", "Deletes a key if its value equals the argument.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::deleteIfEqual));
         table.add(CommandGroup.STRING
-                .command("getex", -2, "6.2.0", "The value of a key, and a new time to live for it.")
+                .command("getex", -2, "6.2.0", "Reads a key's string value, and optionally changes its TTL.")
                 .arguments("""
                         key
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
@@ -109,7 +109,7 @@ public final class StringCommands {
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(SetCommand::getEx));
         table.add(CommandGroup.STRING
-                .command("strlen", 2, "2.2.0", "The length of a value in bytes.")
+                .command("strlen", 2, "2.2.0", "Returns the size of a string in bytes.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -124,14 +124,14 @@ public final class StringCommands {
                 .largeValue(2)
                 .runs(StringCommands::append));
         table.add(CommandGroup.STRING
-                .command("getrange", 4, "2.4.0", "A part of a value.")
+                .command("getrange", 4, "2.4.0", "Returns a byte range of a string.")
                 .arguments("key start:integer end:integer")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(StringCommands::getRange));
         table.add(CommandGroup.STRING
-                .command("substr", 4, "1.0.0", "A part of a value; the old name of GETRANGE.")
+                .command("substr", 4, "1.0.0", "The old name of GETRANGE.")
                 .arguments("key start:integer end:integer")
                 .complexity("O(N)")
                 .deprecated("2.0.0", "GETRANGE")
@@ -147,7 +147,7 @@ public final class StringCommands {
                 .largeValue(3)
                 .runs(StringCommands::setRange));
         table.add(CommandGroup.STRING
-                .command("mget", -2, "1.0.0", "The values of several keys.")
+                .command("mget", -2, "1.0.0", "Reads the string values of several keys.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard")
@@ -155,7 +155,7 @@ public final class StringCommands {
                 .keys(1, -1, KeyUse.READS)
                 .runs(StringCommands::mGet));
         table.add(CommandGroup.STRING
-                .command("mset", -3, "1.0.1", "Gives several keys their values.")
+                .command("mset", -3, "1.0.1", "Stores strings in several keys at once.")
                 .arguments("key_value(key value)...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:all_succeeded")
@@ -164,7 +164,7 @@ public final class StringCommands {
                 .largeValues(index -> index % 2 == 0)
                 .runs(StringCommands::mSet));
         table.add(CommandGroup.STRING
-                .command("msetnx", -3, "1.0.1", "Gives several keys their values if none of them has one.")
+                .command("msetnx", -3, "1.0.1", "Stores strings in several keys, unless any of them exists.")
                 .arguments("key_value(key value)...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_min")
@@ -268,8 +268,9 @@ public final class StringCommands {
         in.reply().integer(length);
     }
 
-    /// Reserves memory for growing an empty or missing string. The store skips its own check for an empty string, whose
-    /// key the command may have just created.
+    /// Reserves memory before APPEND or SETRANGE grows an empty or missing string, or throws -OOM. The store checks
+    /// memory only for non-empty strings, because an empty one may belong to a key that the command has just
+    /// created.
     private static void requireMemoryIfEmpty(Invocation in, @Nullable StoredString value, long length) {
         if ((value == null || value.length() == 0) && !in.node().keyspace().prepare(length, 1)) {
             throw ErrorReply.memoryRefused();

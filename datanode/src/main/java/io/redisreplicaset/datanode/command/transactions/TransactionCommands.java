@@ -38,19 +38,19 @@ public final class TransactionCommands {
                 .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, FRAMES_HISTORY)
                 .runs(TransactionCommands::exec));
         table.add(CommandGroup.TRANSACTIONS
-                .command("discard", 1, "2.0.0", "Forgets the queued commands.")
+                .command("discard", 1, "2.0.0", "Cancels the transaction and drops its queued commands.")
                 .complexity("O(N)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
                 .runs(TransactionCommands::discard));
         table.add(CommandGroup.TRANSACTIONS
-                .command("watch", -2, "2.2.0", "Lets the next transaction fail if a key changes.")
+                .command("watch", -2, "2.2.0", "Makes the next transaction fail if any of the keys changes.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION)
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(TransactionCommands::watch));
         table.add(CommandGroup.TRANSACTIONS
-                .command("unwatch", 1, "2.2.0", "Forgets the watched keys.")
+                .command("unwatch", 1, "2.2.0", "Stops watching all keys.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                 .runs(in -> {
@@ -79,7 +79,8 @@ public final class TransactionCommands {
         if (transaction == null) {
             throw new ErrorReply("ERR EXEC without MULTI");
         }
-        // Retain the requests, because the client releases the transaction before its commands run.
+        // Take a reference to each queued request. `run` ends the client's transaction before it executes the commands,
+        // which would otherwise free their off-heap arguments.
         transaction.commands().forEach(queued -> queued.request().retain());
         try {
             run(in, client, transaction);
