@@ -60,8 +60,8 @@ public final class ConfigKeys {
     /// from the cost estimate. A rule can therefore look up a key, but cannot iterate.
     static final String MAP_CEL = "dyn(self).?config";
 
-    /// No control character, which could end the line of a configuration file, and no leading `--`, which a command
-    /// line would take for the next directive.
+    /// A valid `spec.config` value. It has no control character, which could start a new line in redis.conf, and no
+    /// leading `--`, which a command line would read as the next directive.
     static final String VALUE_REGEX = "^-?([^-\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]*)?$";
 
     static final List<String> PREFIXES = List.of("replicaset-", "cluster-", "tls-");

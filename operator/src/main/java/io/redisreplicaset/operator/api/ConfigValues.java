@@ -51,7 +51,8 @@ final class ConfigValues {
         return value;
     }
 
-    /// Rounds up, as Kubernetes does. Zero would mean "no limit".
+    /// Converts a Kubernetes quantity to bytes; a size in Redis syntax is returned unchanged. Fractions round up,
+    /// as in Kubernetes, because Redis reads 0 as "no limit".
     private static String bytes(String quantity) {
         return REDIS_SIZE.matcher(quantity).matches()
                 ? quantity

@@ -17,12 +17,12 @@ public record DataNodeStatus(
         @JsonPropertyDescription("Name of the node and of its pod, <set>-<ordinal>.") @Required @Size(min = 1, max = 63)
         String name,
 
-        @JsonPropertyDescription("What it is in the set.")
+        @JsonPropertyDescription("Role of the data node.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         NodeRole role,
 
-        @JsonPropertyDescription("Name of the node that it follows, or the address if that is none of the set's.")
+        @JsonPropertyDescription("Name of the node that it replicates from, or the address if that is outside the set.")
         @Size(max = 320)
         @Nullable
         String upstream,
@@ -31,7 +31,7 @@ public record DataNodeStatus(
                 "Whether its pod is ready: it knows its role, is not busy and, as a replica, is synced.")
         boolean ready,
 
-        @JsonPropertyDescription("How its link to its upstream is.")
+        @JsonPropertyDescription("State of its replication link.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         LinkStatus linkStatus,
@@ -39,13 +39,13 @@ public record DataNodeStatus(
         @JsonPropertyDescription("Whether it can prove that it holds every write that it ever acknowledged.")
         boolean intact,
 
-        @JsonPropertyDescription("Revision of the spec that its pod was made from.") @Size(max = 63) @Nullable
+        @JsonPropertyDescription("Spec revision that its pod was created from.") @Size(max = 63) @Nullable
         String revision,
 
-        @JsonPropertyDescription("Identity of its disk. Voters are these.") @Size(max = 40) @Nullable
+        @JsonPropertyDescription("ID of its disk, which identifies it as a voter.") @Size(max = 40) @Nullable
         String nodeId,
 
-        @JsonPropertyDescription("Identity of its process; another one after each restart.") @Size(max = 40) @Nullable
+        @JsonPropertyDescription("ID of its process. Changes at each restart.") @Size(max = 40) @Nullable
         String runId,
 
         @JsonPropertyDescription("Whether one command or script has occupied it for the detection timeout or longer.")

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/// The purpose of an epoch change.
+/// Why the operator starts a new epoch. An epoch is like a Raft term: each change of master or voters has its own.
 public enum FailoverKind {
     /// Elects the first master of a replica set, or a new first master after all voters were lost.
     @JsonProperty("Bootstrap")
@@ -14,7 +14,8 @@ public enum FailoverKind {
     @JsonProperty("Switchover")
     SWITCHOVER("switchover"),
 
-    /// Keeps the master but raises the epoch, to change the voters or to exceed an epoch that a node has promised.
+    /// Keeps the master but starts a new epoch (election term), either to change the voters or to overtake an epoch
+    /// in which a node has already voted.
     @JsonProperty("Voters")
     VOTERS("change of voters");
 

@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FailoverSpec(
         @JsonPropertyDescription(
-                "Whether a dead master is replaced without anyone asking. When false the set waits for its master.")
+                "Whether a failed master is replaced automatically. When false the set waits for " + "its master to return.")
         @Default("true")
         boolean enabled,
 
         @JsonPropertyDescription(
-                "How long a node may be silent before its peers say that it is dead. A closed connection counts at once.")
+                "How long a node may be unresponsive before its peers report it down. A closed " + "connection counts at once.")
         @Default("2000")
         @Min(Bounds.MIN_TIMEOUT_MILLIS)
         @Max(Bounds.MAX_TIMEOUT_MILLIS)
         int detectionTimeoutMillis,
 
         @JsonPropertyDescription(
-                "What a master does that hears fewer than a majority of its set. CloseWrites refuses reads and"
+                "What a master does when it cannot reach a majority of its set. CloseWrites " + "refuses reads and"
                         + " writes after the isolation timeout, which bounds what a partition can lose, and has no"
-                        + " effect with fewer than three voters; KeepWriting goes on. Default: CloseWrites from three"
+                        + " effect with fewer than three voters; KeepWriting keeps serving. Default: " + "CloseWrites from three"
                         + " replicas up, KeepWriting below.")
         @Nullable
         Isolation isolation,
 
-        @JsonPropertyDescription("How long a master that hears no majority still executes reads and writes. Default:"
+        @JsonPropertyDescription("How long a master that cannot reach a majority still executes reads and writes. " + "Default:"
                 + " detectionTimeoutMillis.")
         @Min(Bounds.MIN_TIMEOUT_MILLIS)
         @Max(Bounds.MAX_TIMEOUT_MILLIS)
@@ -47,10 +47,11 @@ public record FailoverSpec(
         @Nullable
         Integer busyTimeoutMillis) {
 
-    /// Also the data node's default. The schema has none, because data nodes of earlier releases refuse the directive.
+    /// The default of `busyTimeoutMillis`, equal to the data node's built-in one. The CRD schema declares no
+    /// default, because data nodes of earlier releases reject the directive.
     public static final int DEFAULT_BUSY_TIMEOUT_MILLIS = 30_000;
 
-    /// With the default busy timeout.
+    /// Creates failover settings that leave `busyTimeoutMillis` at its default.
     public FailoverSpec(
             boolean enabled,
             int detectionTimeoutMillis,

@@ -20,41 +20,41 @@ public record FailoverStatus(
         @JsonPropertyDescription("The epoch that this attempt has reserved.") @Required
         long epoch,
 
-        @JsonPropertyDescription("The incarnation of the operator that runs it; nobody else may use its promises.")
+        @JsonPropertyDescription("ID of the operator process that runs this election. No other process may use its" + " votes.")
         @Required
         @Size(min = 1, max = 128)
         String coordinator,
 
-        @JsonPropertyDescription("What it is for.")
+        @JsonPropertyDescription("Kind of the change.")
         @Required
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         FailoverKind kind,
 
-        @JsonPropertyDescription("How far it has come.")
+        @JsonPropertyDescription("Current stage of the change.")
         @Required
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         FailoverStage stage,
 
-        @JsonPropertyDescription("The master before it.") @Nullable
+        @JsonPropertyDescription("The previous master.") @Nullable
         VoterStatus from,
 
-        @JsonPropertyDescription("The node that is to be master; in stage Promoting the only one that may.") @Nullable
+        @JsonPropertyDescription("The intended master. In stage Promoting no other node may be promoted.") @Nullable
         VoterStatus target,
 
-        @JsonPropertyDescription("The voters to be; in stage Promoting those that the target was told.") @Nullable
+        @JsonPropertyDescription("The new voters. In stage Promoting, those that are sent to the target.") @Nullable
         VoterGroupStatus voters,
 
-        @JsonPropertyDescription("Why it began.") @Required @Size(min = 1, max = MAX_REASON_CHARS)
+        @JsonPropertyDescription("Why the change was started.") @Required @Size(min = 1, max = MAX_REASON_CHARS)
         String reason,
 
         @JsonPropertyDescription(
-                "How long the old master had been silent when it was judged dead, in milliseconds; -1 if unknown.")
+                "How long the old master had been unresponsive when it was declared down, in " + "milliseconds; -1 if unknown.")
         @Required
         long detectMillis,
 
-        @JsonPropertyDescription("When it began, by the clock of the coordinator.")
+        @JsonPropertyDescription("Start time, by the operator's clock.")
         @Required
         @JsonFormat(shape = JsonFormat.Shape.STRING)
         Instant startedAt) {

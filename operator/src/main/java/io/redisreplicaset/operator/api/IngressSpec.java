@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import java.util.Map;
 
-/// `spec.networkPolicy`.
+/// `spec.networkPolicy`: which clients the set's optional NetworkPolicy allows.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "!has(self.clientNamespaces) || self.clientNamespaces.all(n, n.matches('" + NameSyntax.NAMESPACE_REGEX
@@ -26,11 +26,11 @@ import java.util.Map;
         message = "every key and value has the syntax of a label")
 public record IngressSpec(
         @JsonPropertyDescription("Whether a NetworkPolicy admits only the set's nodes, the operator and the clients"
-                + " named here. The port of health and metrics stays open.")
+                + " named here. The health and metrics port stays open.")
         @Default("false")
         boolean enabled,
 
-        @JsonPropertyDescription("Namespaces whose pods may be clients. Default: that of the set.")
+        @JsonPropertyDescription("Namespaces whose pods may be clients. Default: the set's namespace.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.NAMESPACE_CHARS) String> clientNamespaces,
 
@@ -38,7 +38,7 @@ public record IngressSpec(
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.LABEL_VALUE_CHARS) String> clientPodLabels,
 
-        @JsonPropertyDescription("IP ranges of further clients, as the pods see their addresses.")
+        @JsonPropertyDescription("IP ranges of additional clients, as the pods see their addresses.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.CIDR_CHARS) String> clientCidrs) {
 

@@ -24,7 +24,9 @@ final class JacksonProblem {
 
     private JacksonProblem() {}
 
-    /// @param root path of `written` in the object
+    /// Describes a parse failure by field path, expected value and actual value.
+    ///
+    /// @param root the field path of `written` in the resource, for example `spec`
     static Problem of(String root, JsonProcessingException failure, JsonNode written) {
         if (!(failure instanceof JsonMappingException mapping)) {
             JsonLocation at = failure.getLocation();

@@ -10,15 +10,15 @@ import java.time.Instant;
 /// `status.lastDataLoss`: the last time that the replica set continued after losing data.
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record LastDataLossStatus(
-        @JsonPropertyDescription("The epoch of the first master without it.") @Required
+        @JsonPropertyDescription("Epoch of the first master after the data loss.") @Required
         long epoch,
 
-        @JsonPropertyDescription("Who or what decided that.")
+        @JsonPropertyDescription("What caused or approved the data loss.")
         @Required
         @Size(min = 1, max = FailoverStatus.MAX_REASON_CHARS)
         String how,
 
-        @JsonPropertyDescription("When it was.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)
+        @JsonPropertyDescription("When the data loss was recorded.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)
         Instant at) {
 
     public LastDataLossStatus {

@@ -13,23 +13,22 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record LastFailoverStatus(
-        @JsonPropertyDescription("Name of the master before it.") @Size(max = 63) @Nullable
+        @JsonPropertyDescription("Name of the previous master.") @Size(max = 63) @Nullable
         String from,
 
-        @JsonPropertyDescription("Name of the master after it.") @Required @Size(min = 1, max = 63)
+        @JsonPropertyDescription("Name of the new master.") @Required @Size(min = 1, max = 63)
         String to,
 
-        @JsonPropertyDescription("Why it was.") @Required @Size(min = 1, max = FailoverStatus.MAX_REASON_CHARS)
+        @JsonPropertyDescription("Why the master changed.") @Required @Size(min = 1, max = FailoverStatus.MAX_REASON_CHARS)
         String reason,
 
         @JsonPropertyDescription(
-                "From the last sign of life of the old master to the decision, in milliseconds; -1 if unknown.")
+                "Milliseconds from when the old master was last seen alive until it was declared " + "down; -1 if unknown.")
         @Required
         long detectMillis,
 
         @JsonPropertyDescription(
-                "From the last sign of life of the old master to the new one's first open write, in milliseconds;"
-                        + " -1 if unknown.")
+                "Milliseconds from when the old master was last seen alive until the new one " + "accepted writes; -1 if unknown.")
         @Required
         long totalMillis,
 

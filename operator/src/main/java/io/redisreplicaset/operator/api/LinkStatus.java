@@ -16,7 +16,7 @@ public enum LinkStatus {
     @JsonProperty("down")
     DOWN("down"),
 
-    /// A master has no link.
+    /// The node has no replication link, as on a master.
     @JsonProperty("none")
     NONE("none");
 
@@ -30,7 +30,7 @@ public enum LinkStatus {
         return word;
     }
 
-    /// Returns empty for an unknown value from a newer release.
+    /// Parses a link state reported by a data node. Returns empty for an unknown value from a newer release.
     public static Optional<LinkStatus> of(String word) {
         return Arrays.stream(values())
                 .filter(status -> status.word.equals(word))

@@ -12,7 +12,8 @@ public enum NodeRole {
     @JsonProperty("replica")
     REPLICA("replica"),
 
-    /// A former master, or a node that promised a higher epoch. It rejects writes until it is assigned an upstream.
+    /// A former master, or a node that has voted in a later election. It rejects writes until it is promoted or
+    /// assigned a node to replicate from.
     @JsonProperty("fenced")
     FENCED("fenced"),
 
@@ -30,7 +31,7 @@ public enum NodeRole {
         return word;
     }
 
-    /// Returns empty for an unknown value from a newer release.
+    /// Parses a role reported by a data node. Returns empty for an unknown value from a newer release.
     public static Optional<NodeRole> of(String word) {
         return Arrays.stream(values()).filter(role -> role.word.equals(word)).findFirst();
     }

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
         message = "needs persistence.enabled, and is a DNS name in lower case")
 public record PersistenceSpec(
         @JsonPropertyDescription(
-                "Whether each node keeps its data on a volume of its own. When false the data lives in an emptyDir and"
-                        + " goes with the pod. Cannot be changed once the set has started.")
+                "Whether each node keeps its data on its own PVC. When false the data lives in an" + " emptyDir and"
+                        + " is deleted with the pod. Cannot be changed once the set has started.")
         @Default("false")
         boolean enabled,
 
@@ -50,14 +50,14 @@ public record PersistenceSpec(
         Quantity size,
 
         @JsonPropertyDescription(
-                "StorageClass of the volumes. Default: that of the cluster. A change applies to new PVCs"
+                "StorageClass of the volumes. Default: the cluster's default class. A change " + "applies to new PVCs"
                         + " and to those that have no volume yet.")
         @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String storageClassName,
 
         @JsonPropertyDescription(
-                "What becomes of a volume when its node or the set is deleted: Retain keeps it, Delete removes it.")
+                "What happens to a volume when its node or the set is deleted: Retain keeps it, " + "Delete removes it.")
         @Default("Retain")
         ReclaimPolicy reclaimPolicy,
 
@@ -67,14 +67,13 @@ public record PersistenceSpec(
         AutoGrowSpec autoGrow,
 
         @JsonPropertyDescription("VolumeSnapshotClass of the snapshots that the annotation"
-                + " redisreplicaset.io/volume-snapshot asks for. Default: that of the cluster.")
+                + " redisreplicaset.io/volume-snapshot asks for. Default: the cluster's default class.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String volumeSnapshotClassName,
 
         @JsonPropertyDescription(
-                "A VolumeSnapshot of this namespace whose data a new set begins with. Without effect on"
-                        + " a set that has begun, or that finds retained volumes.")
+                "A VolumeSnapshot in this namespace to restore a new set from. Ignored if the set" + " has already started or finds retained volumes.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String fromVolumeSnapshot) {}

@@ -96,28 +96,25 @@ public record PodOverrides(
         @JsonPropertyDescription("The scheduler that places the pods.") @Size(max = Bounds.OBJECT_NAME_CHARS) @Nullable
         String schedulerName,
 
-        @JsonPropertyDescription("Names of the Secrets with which the image is pulled.")
+        @JsonPropertyDescription("Names of the image pull Secrets.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> imagePullSecrets,
 
-        @JsonPropertyDescription("Containers beside the node, as in a pod. They may mount the volume password, and data"
-                + " to read. Without a securityContext they get the restricted one of the node; none may ask for"
-                + " privileges, root or a port of the host.")
+        @JsonPropertyDescription("Sidecar containers, as in a pod. They may mount the volume password, and the " + "volume data read-only. The default securityContext is the data node's restricted" + " one. Privileges, root and hostPort are not allowed.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<Container> containers,
 
-        @JsonPropertyDescription("Containers that run before the node, as in a pod, under the same rules. With"
-                + " restartPolicy Always they run beside it, and end after it.")
+        @JsonPropertyDescription("Init containers, as in a pod, with the same restrictions as containers. With " + "restartPolicy Always they are native sidecars, which stop after the data node.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<Container> initContainers,
 
-        @JsonPropertyDescription("Further volumes, as in a pod, but no hostPath.") @Size(max = Bounds.LIST_ENTRIES)
+        @JsonPropertyDescription("Additional volumes, as in a pod. hostPath is not allowed.") @Size(max = Bounds.LIST_ENTRIES)
         List<Volume> volumes,
 
         @JsonPropertyDescription("Where the node's container mounts those volumes.") @Size(max = Bounds.LIST_ENTRIES)
         List<VolumeMount> volumeMounts,
 
-        @JsonPropertyDescription("Further variables of the node's container, as in a pod.")
+        @JsonPropertyDescription("Additional environment variables of the data node's container.")
         @Size(max = Bounds.LABEL_ENTRIES)
         List<EnvVar> env) {
 

@@ -57,7 +57,7 @@ final class PodPrivileges {
         if (volume.getHostPath() != null) {
             rules.problem(
                     entry + ".hostPath",
-                    "a volume that is no folder of the host",
+                    "a volume type other than hostPath",
                     "'" + volume.getHostPath().getPath() + "'");
         }
     }
@@ -81,14 +81,14 @@ final class PodPrivileges {
         refuse("securityContext.runAsNonRoot", "true", context.map(SecurityContext::getRunAsNonRoot), is -> !is);
         refuse(
                 "securityContext.runAsUser",
-                "another user than root",
+                "a non-root user",
                 context.map(SecurityContext::getRunAsUser),
                 user -> user == 0);
         Optional<List<String>> added =
                 context.map(SecurityContext::getCapabilities).map(Capabilities::getAdd);
         refuse(
                 "securityContext.capabilities.add",
-                "none but " + CAPABILITY,
+                "only " + CAPABILITY,
                 added,
                 names -> !names.stream().allMatch(CAPABILITY::equals));
     }

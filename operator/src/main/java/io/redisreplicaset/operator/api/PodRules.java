@@ -52,7 +52,7 @@ final class PodRules {
         List<String> volumes = names("volumes", pods.volumes(), Volume::getName, Bounds.LIST_ENTRIES);
         volumes.stream()
                 .filter(CelList.strings(VOLUMES)::contains)
-                .forEach(name -> problem("volumes", name, "a name that is none of the operator's " + VOLUMES, name));
+                .forEach(name -> problem("volumes", name, "a name other than the reserved " + VOLUMES, name));
         pods.volumes().forEach(volume -> privileges("volumes", volume.getName()).check(volume));
         names("env", pods.env(), EnvVar::getName, Bounds.LABEL_ENTRIES).stream()
                 .filter(VARIABLE.asPredicate())
@@ -63,14 +63,14 @@ final class PodRules {
 
     private void containers(String field, List<Container> containers) {
         if (names(field, containers, Container::getName, Bounds.LIST_ENTRIES).contains("node")) {
-            problem(field, "node", "another name than that of the operator's container", "node");
+            problem(field, "node", "a name other than that of the data node's container", "node");
         }
         for (Container container : containers) {
             Absent.orEmpty(container.getPorts()).stream()
                     .map(port -> Objects.requireNonNullElse(port.getContainerPort(), 0))
                     .filter(PORTS::contains)
                     .forEach(port ->
-                            problem(field, container.getName(), "ports that the node does not have", "" + port));
+                            problem(field, container.getName(), "ports that the data node does not use", "" + port));
             Absent.orEmpty(container.getVolumeMounts()).forEach(mount -> mount(field, container.getName(), mount));
             privileges(field, container.getName()).check(container);
         }
@@ -83,9 +83,9 @@ final class PodRules {
     private void mount(String field, @Nullable String container, VolumeMount mount) {
         String volume = Objects.toString(mount.getName(), "");
         if (CelList.strings(SECRET_VOLUMES).contains(volume)) {
-            problem(field, container, "no mount of a volume with the nodes' own secrets", volume);
+            problem(field, container, "no mount of a volume that holds the data nodes' credentials", volume);
         } else if (volume.equals("data") && !Boolean.TRUE.equals(mount.getReadOnly())) {
-            problem(field, container, "readOnly: true for the volume data", "a mount that can be written to");
+            problem(field, container, "readOnly: true for the volume data", "a writable mount");
         }
     }
 
@@ -95,7 +95,7 @@ final class PodRules {
         if (!volumes.contains(volume)) {
             problem("volumeMounts", volume, "one of podTemplate.volumes", "'" + volume + "'");
         } else if (PATH.matcher(path).find()) {
-            problem("volumeMounts", volume, "a path apart from /data, /tmp and /etc/rrs*", "'" + path + "'");
+            problem("volumeMounts", volume, "a path outside /data, /tmp and /etc/rrs*", "'" + path + "'");
         }
     }
 
@@ -108,7 +108,7 @@ final class PodRules {
             if (names.get(i).isEmpty()) {
                 rules.problem(FIELD + field + "[" + i + "].name", "a name", "nothing");
             } else if (names.indexOf(names.get(i)) < i) {
-                rules.problem(FIELD + field + "[" + i + "]", "a name of its own", names.get(i) + " again");
+                rules.problem(FIELD + field + "[" + i + "]", "a unique name", names.get(i) + " again");
             }
         }
         return names;

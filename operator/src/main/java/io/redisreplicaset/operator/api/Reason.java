@@ -3,40 +3,40 @@ package io.redisreplicaset.operator.api;
 /// Reason codes for actions and states. The log line, Event, condition and metric label all use the same constant, so
 /// they never disagree.
 public enum Reason {
-    MASTER_ELECTED("MasterElected", Severity.NORMAL, "The set has its first master, or one again."),
-    MASTER_SUSPECTED("MasterSuspected", Severity.WARNING, "Some, but not enough, say that the master is gone."),
-    FAILOVER_STARTED("FailoverStarted", Severity.WARNING, "The master is dead; an election begins."),
-    FAILOVER_TARGET_SELECTED("FailoverTargetSelected", Severity.NORMAL, "The node that holds the most was chosen."),
-    FAILOVER_COMPLETED("FailoverCompleted", Severity.NORMAL, "The new master takes writes."),
+    MASTER_ELECTED("MasterElected", Severity.NORMAL, "A master was elected for a new or restarted set."),
+    MASTER_SUSPECTED("MasterSuspected", Severity.WARNING, "The master may be down, but too few signals agree for a failover."),
+    FAILOVER_STARTED("FailoverStarted", Severity.WARNING, "The master is down; an election has started."),
+    FAILOVER_TARGET_SELECTED("FailoverTargetSelected", Severity.NORMAL, "The most up-to-date node was selected for promotion."),
+    FAILOVER_COMPLETED("FailoverCompleted", Severity.NORMAL, "The new master accepts writes."),
     FAILOVER_TIMED("FailoverTimed", Severity.NORMAL, "How long each stage of a failover or switchover took."),
     FAILOVER_ABORTED("FailoverAborted", Severity.WARNING, "This attempt ended without a new master."),
-    FAILOVER_BLOCKED("FailoverBlocked", Severity.WARNING, "An election could not be safe now; nothing was fenced."),
+    FAILOVER_BLOCKED("FailoverBlocked", Severity.WARNING, "No safe election is possible now; no node was fenced."),
     EPOCHS_SKIPPED(
             "EpochsSkipped", Severity.NORMAL, "The epoch jumps by 1,000, past any that a silent data node may know."),
     SWITCHOVER_STARTED("SwitchoverStarted", Severity.NORMAL, "A planned change of master begins."),
     SWITCHOVER_COMPLETED("SwitchoverCompleted", Severity.NORMAL, "The planned change of master is done."),
     SWITCHOVER_FAILED(
-            "SwitchoverFailed", Severity.WARNING, "The planned change of master was given up; no write was lost."),
-    NODE_FENCED("NodeFenced", Severity.NORMAL, "A node promised a higher epoch and takes no more writes."),
+            "SwitchoverFailed", Severity.WARNING, "The switchover was aborted; no write was lost."),
+    NODE_FENCED("NodeFenced", Severity.NORMAL, "A node voted in a later epoch and no longer accepts writes."),
     NODE_CREATED("NodeCreated", Severity.NORMAL, "A node was created."),
     NODE_REPLACED("NodeReplaced", Severity.NORMAL, "A node came back on a new, empty disk."),
-    NODE_RESTARTED("NodeRestarted", Severity.WARNING, "A node's process is a new one."),
+    NODE_RESTARTED("NodeRestarted", Severity.WARNING, "A data node's process has restarted."),
     NODE_FAILED(
             "NodeFailed",
             Severity.WARNING,
-            "A node's process ended by itself, or cannot be started; it is tried again."),
+            "A data node's process exited or cannot start; it is restarted."),
     VOLUMES_INHERITED(
-            "VolumesInherited", Severity.NORMAL, "The set goes on with the volumes of an earlier one of its name."),
+            "VolumesInherited", Severity.NORMAL, "The set reuses the PVCs of an earlier set with the same name."),
     PODS_ADOPTED("PodsAdopted", Severity.NORMAL, "The set continues with pods that had no owner."),
     DISK_FAILING(
             "DiskFailing",
             Severity.WARNING,
-            "A node cannot write to its disk, as the message says why; a master is relieved by a node that can."),
-    NODE_RESYNCING("NodeResyncing", Severity.NORMAL, "A node copies the data of its upstream."),
+            "A data node cannot write to its disk; a master switches over to a healthy replica."),
+    NODE_RESYNCING("NodeResyncing", Severity.NORMAL, "A replica is doing a full sync."),
     REPLICATION_FAILED(
             "ReplicationFailed",
             Severity.WARNING,
-            "A node could not apply a write of its master, and copies everything anew."),
+            "A replica could not apply a write from its master, and starts a full sync."),
     NODE_BUSY(
             "NodeBusy", Severity.WARNING, "One command or script has occupied a data node for the detection timeout."),
     REPLICA_STALLED(
@@ -44,10 +44,10 @@ public enum Reason {
     BUSY_NODE_RESTARTED(
             "BusyNodeRestarted", Severity.WARNING, "A data node stayed busy past the busy timeout, and is restarted."),
     NODE_DELETED("NodeDeleted", Severity.NORMAL, "A node was removed."),
-    REPLICA_REPOINTED("ReplicaRepointed", Severity.NORMAL, "A replica was told whom to follow."),
+    REPLICA_REPOINTED("ReplicaRepointed", Severity.NORMAL, "A replica was assigned an upstream."),
     VOTERS_CHANGED("VotersChanged", Severity.NORMAL, "A node became, or stopped being, a voter."),
     ROLLING_UPDATE_STARTED("RollingUpdateStarted", Severity.NORMAL, "Nodes are replaced one by one, the master last."),
-    ROLLING_UPDATE_HALTED("RollingUpdateHalted", Severity.WARNING, "A step of the update did not come out as it must."),
+    ROLLING_UPDATE_HALTED("RollingUpdateHalted", Severity.WARNING, "The rolling update has stopped; the message gives the cause."),
     ROLLING_UPDATE_COMPLETED("RollingUpdateCompleted", Severity.NORMAL, "All nodes are at the current revision."),
     SCALED_UP("ScaledUp", Severity.NORMAL, "Nodes are being added."),
     SCALED_DOWN("ScaledDown", Severity.NORMAL, "Nodes are being removed."),
@@ -55,59 +55,59 @@ public enum Reason {
     CONFIG_APPLIED(
             "ConfigApplied",
             Severity.NORMAL,
-            "A change of the configuration or of a user was taken; the message says how."),
-    CONFIG_REJECTED("ConfigRejected", Severity.WARNING, "The node that tried a change refused it; no node has it."),
+            "A change of the configuration or of a user was applied."),
+    CONFIG_REJECTED("ConfigRejected", Severity.WARNING, "The node that tested a change rejected it; it was applied to no node."),
     RUNTIME_CHANGE_DETECTED(
             "RuntimeChangeDetected",
             Severity.WARNING,
             "A client changed a setting or user on the master; put it into the spec, or a change of master drops it."),
     RESTART_REQUIRED(
             "RestartRequired", Severity.NORMAL, "A change cannot be made on running nodes; they are replaced."),
-    SECRET_ROTATED("SecretRotated", Severity.NORMAL, "The nodes take a new password, or no longer take an old one."),
+    SECRET_ROTATED("SecretRotated", Severity.NORMAL, "The nodes accept a new password, or no longer accept an old one."),
     CERTIFICATE_RENEWED(
-            "CertificateRenewed", Severity.NORMAL, "The nodes are given another certificate, or other CAs to trust."),
+            "CertificateRenewed", Severity.NORMAL, "The nodes receive a new certificate or new trusted CAs."),
     CERTIFICATE_REJECTED(
             "CertificateRejected",
             Severity.WARNING,
-            "A Secret of TLS is missing or unfit; the nodes keep what they have."),
-    CERTIFICATE_EXPIRING("CertificateExpiring", Severity.WARNING, "The certificate is in the last sixth of its life."),
-    BACKUP_STARTED("BackupStarted", Severity.NORMAL, "An attempt of a backup begins."),
-    BACKUP_INTERRUPTED("BackupInterrupted", Severity.WARNING, "An attempt of a backup failed; another one follows."),
+            "A TLS Secret is missing or invalid; the nodes keep their certificate."),
+    CERTIFICATE_EXPIRING("CertificateExpiring", Severity.WARNING, "Less than 1/6 of the certificate's lifetime remains."),
+    BACKUP_STARTED("BackupStarted", Severity.NORMAL, "A backup attempt has started."),
+    BACKUP_INTERRUPTED("BackupInterrupted", Severity.WARNING, "A backup attempt failed and will be retried."),
     BACKUP_COMPLETED("BackupCompleted", Severity.NORMAL, "A backup and its checksum are in the store."),
-    BACKUP_FAILED("BackupFailed", Severity.WARNING, "A backup was given up."),
+    BACKUP_FAILED("BackupFailed", Severity.WARNING, "A backup failed and will not be retried."),
     BACKUP_REMOVED("BackupRemoved", Severity.NORMAL, "Retention has removed a backup."),
     BACKUP_NOT_REMOVED(
-            "BackupNotRemoved", Severity.WARNING, "The store keeps an old backup; it is asked again each hour."),
+            "BackupNotRemoved", Severity.WARNING, "An expired backup could not be deleted; the deletion is retried hourly."),
     RESTORE_STARTED("RestoreStarted", Severity.NORMAL, "The first node of a new set fetches a backup."),
     RESTORE_BLOCKED(
             "RestoreBlocked", Severity.WARNING, "The backup cannot be restored; the set stays without a master."),
     RESTORE_SKIPPED("RestoreSkipped", Severity.WARNING, "The set found volumes with data, and overwrites none."),
-    RESTORE_COMPLETED("RestoreCompleted", Severity.NORMAL, "The set has begun with the data of a backup."),
-    SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set copies its source, or follows it."),
+    RESTORE_COMPLETED("RestoreCompleted", Severity.NORMAL, "The set was restored from a backup."),
+    SOURCE_LINKED("SourceLinked", Severity.NORMAL, "The set is syncing or replicating from its source."),
     SOURCE_FAILING(
             "SourceFailing",
             Severity.WARNING,
-            "The source cannot be followed, as the message says why; it is tried again."),
+            "Replication from the source fails and is being retried."),
     SOURCE_REFUSED(
             "SourceRefused",
             Severity.WARNING,
-            "To follow the source, or to leave it, could cost data; a human decides."),
+            "Attaching or detaching the source could lose data, and needs approval."),
     CUTOVER_COMPLETED(
             "CutoverCompleted", Severity.NORMAL, "The writes have moved from a source to the set that followed it."),
-    CUTOVER_FAILED("CutoverFailed", Severity.WARNING, "The cut-over was given up; no write was lost."),
-    NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod is given other resources without a restart."),
-    DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Going on could lose data; a human decides."),
-    DATA_LOST("DataLost", Severity.WARNING, "The set went on without data that it had."),
+    CUTOVER_FAILED("CutoverFailed", Severity.WARNING, "The cut-over was aborted; no write was lost."),
+    NODE_RESIZED("NodeResized", Severity.NORMAL, "A pod's resources are changed without a restart."),
+    DATA_LOSS_RISK("DataLossRisk", Severity.WARNING, "Continuing could lose data, and needs approval."),
+    DATA_LOST("DataLost", Severity.WARNING, "The set continued after losing data."),
     STALE_MASTER_DEMOTED(
             "StaleMasterDemoted", Severity.WARNING, "A node that still thought it was master was demoted."),
     MASTER_UPDATE_WAITING(
             "MasterUpdateWaiting", Severity.NORMAL, "The replicas are updated; the master waits for approval."),
-    HIBERNATING("Hibernating", Severity.NORMAL, "The nodes save and end, the master first; their volumes stay."),
+    HIBERNATING("Hibernating", Severity.NORMAL, "The nodes save and shut down, the master first; their PVCs are kept."),
     GRACE_PERIOD_SHORT("GracePeriodShort", Severity.WARNING, "A node may be killed before its last save is done."),
     DISK_FILLING("DiskFilling", Severity.WARNING, "A volume is 85 % full or more."),
-    VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A volume was asked to grow; the others wait for it."),
+    VOLUME_RESIZING("VolumeResizing", Severity.NORMAL, "A PVC is being expanded; the others wait for it."),
     VOLUME_DELETING(
-            "VolumeDeleting", Severity.WARNING, "A PVC in use is being deleted; its data goes when its pod ends."),
+            "VolumeDeleting", Severity.WARNING, "A PVC in use is being deleted; its data is lost when its pod is deleted."),
     VOLUME_RECREATED(
             "VolumeRecreated",
             Severity.NORMAL,
@@ -119,9 +119,9 @@ public enum Reason {
     VOLUME_SNAPSHOT_CREATED(
             "VolumeSnapshotCreated",
             Severity.NORMAL,
-            "A node has saved, and the cluster was asked for a snapshot of its volume."),
+            "A data node has saved, and a VolumeSnapshot of its PVC was created."),
     VOLUME_SNAPSHOT_FAILED(
-            "VolumeSnapshotFailed", Severity.WARNING, "No VolumeSnapshot was made; it is not tried again."),
+            "VolumeSnapshotFailed", Severity.WARNING, "The VolumeSnapshot could not be created, and is not retried."),
     KUBERNETES_NODE_LOST(
             "KubernetesNodeLost",
             Severity.WARNING,
@@ -143,9 +143,9 @@ public enum Reason {
             "MaxMemoryCapped",
             Severity.WARNING,
             "The configured maxmemory does not fit the memory limit; a lower one is in force."),
-    PAUSED("Paused", Severity.NORMAL, "The operator leaves this set alone."),
-    RESUMED("Resumed", Severity.NORMAL, "The operator takes care of this set again."),
-    RECONCILE_FAILED("ReconcileFailed", Severity.WARNING, "The operator could not do what it wanted; it tries again."),
+    PAUSED("Paused", Severity.NORMAL, "Reconciliation and failover are suspended for this set."),
+    RESUMED("Resumed", Severity.NORMAL, "Reconciliation of this set has resumed."),
+    RECONCILE_FAILED("ReconcileFailed", Severity.WARNING, "An action of the operator failed and will be retried."),
     UPGRADE_REQUIRED(
             "UpgradeRequired",
             Severity.WARNING,

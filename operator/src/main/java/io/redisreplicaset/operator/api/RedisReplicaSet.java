@@ -95,7 +95,7 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
     public static final String GROUP = "redisreplicaset.io";
     public static final String VERSION = "v1alpha1";
 
-    /// Internal annotation on a replica set that has inherited the id of an earlier one.
+    /// Internal annotation with the id of an earlier replica set whose PVCs or pods this one reuses.
     public static final String SET_ID = GROUP + "/set-id";
 
     /// Internal annotation on a new replica set that is restored from a VolumeSnapshot, until it has a master.
@@ -118,7 +118,7 @@ public final class RedisReplicaSet extends CustomResource<RedisReplicaSetSpec, R
         return RedisReplicaSetStatus.empty();
     }
 
-    /// A copy with the spec of another generation.
+    /// Returns a copy of this resource with the given spec and `metadata.generation`.
     public RedisReplicaSet withSpec(RedisReplicaSetSpec other, long generation) {
         RedisReplicaSet copy = new RedisReplicaSet();
         copy.setMetadata(getMetadata().edit().withGeneration(generation).build());

@@ -91,40 +91,38 @@ public record RedisReplicaSetSpec(
         ImagePullPolicy imagePullPolicy,
 
         @JsonPropertyDescription(
-                "When a client hears OK. Async: at once, as Redis does. Quorum: once a majority of the nodes holds the"
+                "When a write is acknowledged. Async: at once, as Redis does. Quorum: once a " + "majority of the nodes holds the"
                         + " write, so that no failover can lose it; needs three replicas. QuorumFsync: once a majority"
                         + " has it on disk, so that no power cut can lose it either; needs persistence too.")
         @Default("Async")
         Durability durability,
 
-        @JsonPropertyDescription("Who replicates from whom.") @Default("{}")
+        @JsonPropertyDescription("The replication topology.") @Default("{}")
         TopologySpec topology,
 
-        @JsonPropertyDescription("How a dead master is noticed and replaced.") @Default("{}")
+        @JsonPropertyDescription("Failure detection and automatic failover.") @Default("{}")
         FailoverSpec failover,
 
-        @JsonPropertyDescription("Where the data lives.") @Default("{}")
+        @JsonPropertyDescription("Persistent storage of the data nodes.") @Default("{}")
         PersistenceSpec persistence,
 
         @JsonPropertyDescription(
                 "Directives of redis.conf, key to value, for example repl-backlog-size: 64mb. A value is a string, a"
                         + " number or a boolean, and a size may be a quantity such as 2Gi. Keys that the operator owns,"
                         + " such as port, dir and requirepass, are refused by name. A change is tried on one replica and"
-                        + " applied without a restart, save for the few keys that a node reads only at its start.")
+                        + " applied without a restart, except for the few keys that are read only at startup.")
         @Size(max = Bounds.CONFIG_ENTRIES)
         Map<String, @Size(max = Bounds.CONFIG_VALUE_CHARS) String> config,
 
         @JsonPropertyDescription("Passwords and users.") @Nullable
         AuthSpec auth,
 
-        @JsonPropertyDescription("TLS for clients, between the nodes and from the operator; {} is enough. A running set"
-                + " gets it, or loses it, by three rolling updates. Certificates change without a restart.")
+        @JsonPropertyDescription("TLS for clients, between the nodes and from the operator; {} is enough. Enabling" + " or disabling it on a running set takes three rolling updates. Certificates " + "change without a restart.")
         @Nullable
         TlsSpec tls,
 
         @JsonPropertyDescription(
-                "A Redis, a Valkey or another set that this one follows, read-only, until the annotation"
-                        + " redisreplicaset.io/cutover. A set that holds data keeps them until a person gives them up.")
+                "A Redis, a Valkey or another set to replicate from. This set is read-only until " + "the annotation redisreplicaset.io/cutover. Existing data is replaced only after " + "approval.")
         @Nullable
         SourceSpec source,
 
@@ -137,7 +135,7 @@ public record RedisReplicaSetSpec(
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.LABEL_VALUE_CHARS) String> nodeSelector,
 
-        @JsonPropertyDescription("Taints that the data nodes put up with, as in a pod.") @Size(max = Bounds.TOLERATIONS)
+        @JsonPropertyDescription("Tolerations of the data nodes, as in a pod.") @Size(max = Bounds.TOLERATIONS)
         List<Toleration> tolerations,
 
         @JsonPropertyDescription(
@@ -145,28 +143,27 @@ public record RedisReplicaSetSpec(
         @Nullable
         Affinity affinity,
 
-        @JsonPropertyDescription("Further labels of the pods. A change is applied without a restart.")
+        @JsonPropertyDescription("Additional labels of the pods. A change is applied without a restart.")
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.LABEL_VALUE_CHARS) String> podLabels,
 
-        @JsonPropertyDescription("Further annotations of the pods. A change is applied without a restart.")
+        @JsonPropertyDescription("Additional annotations of the pods. A change is applied without a restart.")
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.ANNOTATION_VALUE_CHARS) String> podAnnotations,
 
         @JsonPropertyDescription(
-                "How long a node that is told to stop may take to hand over mastership and to save its data.")
+                "How long a terminating data node may take to switch over and save its data.")
         @Default("30")
         @Min(Bounds.MIN_GRACE_SECONDS)
         @Max(Bounds.MAX_GRACE_SECONDS)
         int terminationGracePeriodSeconds,
 
         @JsonPropertyDescription(
-                "When true the operator leaves the set alone: no failover, no repair, no change of any kind.")
+                "Suspends reconciliation: no failover, no repair and no other change.")
         @Default("false")
         boolean paused,
 
-        @JsonPropertyDescription("When true all nodes save and end, the master first; volumes, Services and Secrets"
-                + " stay. False brings the set back with its data. Needs persistence.")
+        @JsonPropertyDescription("When true all data nodes save and shut down, the master first; PVCs, Services " + "and Secrets are kept. False restarts the set with its data. Requires " + "persistence.")
         @Default("false")
         boolean hibernated,
 
@@ -174,23 +171,23 @@ public record RedisReplicaSetSpec(
         BackupPolicy backup,
 
         @JsonPropertyDescription(
-                "What a new set begins with. Once it has begun this has no effect, and may be removed.")
+                "Initial data of a new set. Ignored once the set has started, and may then be removed.")
         @Nullable
         BootstrapSpec bootstrap,
 
         @JsonPropertyDescription("The pace of a rolling update.") @Default("{}")
         UpdateSpec update,
 
-        @JsonPropertyDescription("The Services of clients.") @Default("{}")
+        @JsonPropertyDescription("The Services that clients connect to.") @Default("{}")
         ServicesSpec services,
 
-        @JsonPropertyDescription("Who may connect to the nodes.") @Default("{}")
+        @JsonPropertyDescription("A NetworkPolicy that restricts access to the data nodes.") @Default("{}")
         IngressSpec networkPolicy,
 
         @JsonPropertyDescription("How many nodes may be evicted at a time.") @Default("{}")
         DisruptionBudgetSpec podDisruptionBudget,
 
-        @JsonPropertyDescription("Further fields of the pods. A change is a rolling update.") @Nullable
+        @JsonPropertyDescription("Additional fields of the pods. A change is a rolling update.") @Nullable
         PodOverrides podTemplate,
 
         @JsonPropertyDescription("What the operator does when a Kubernetes node is lost.") @Default("{}")
@@ -226,7 +223,7 @@ public record RedisReplicaSetSpec(
         unreadable = Absent.orEmpty(unreadable);
     }
 
-    /// A spec with the defaults of `nodeFailure` and the fields that follow it.
+    /// Convenience constructor that leaves `nodeFailure`, `topologySpreadConstraints` and extra metadata at defaults.
     public RedisReplicaSetSpec(
             int replicas,
             @Nullable String image,

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record RedisReplicaSetStatus(
-        @JsonPropertyDescription("The generation of the spec that this status was judged by.")
+        @JsonPropertyDescription("The metadata.generation that this status is based on.")
         long observedGeneration,
 
-        @JsonPropertyDescription("One word for the whole set, the most urgent truth first.")
+        @JsonPropertyDescription("Summary of the set's state. If several phases apply, the most urgent one.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         Phase phase,
@@ -43,7 +43,7 @@ public record RedisReplicaSetStatus(
         @Nullable
         String selector,
 
-        @JsonPropertyDescription("The highest epoch that was ever reserved; each mastership has one of its own.")
+        @JsonPropertyDescription("The highest epoch reserved so far. Each change of master or voters uses a new epoch.")
         long epoch,
 
         @JsonPropertyDescription("The highest epoch for which a target was chosen: no later one has had a master.")
@@ -55,21 +55,20 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("Name of the node that is master.") @Size(max = 63) @Nullable
         String master,
 
-        @JsonPropertyDescription("Identity of its disk.") @Size(max = 40) @Nullable
+        @JsonPropertyDescription("ID of the master's disk.") @Size(max = 40) @Nullable
         String masterNodeId,
 
-        @JsonPropertyDescription("The epoch that it was promoted in.")
+        @JsonPropertyDescription("The epoch in which the master was promoted.")
         long masterEpoch,
 
-        @JsonPropertyDescription("Since when it is.") @JsonFormat(shape = JsonFormat.Shape.STRING) @Nullable
+        @JsonPropertyDescription("When the master was promoted.") @JsonFormat(shape = JsonFormat.Shape.STRING) @Nullable
         Instant masterSince,
 
-        @JsonPropertyDescription("Who votes and counts towards a quorum.") @Nullable
+        @JsonPropertyDescription("The data nodes that vote in elections and count towards the write quorum.") @Nullable
         VoterGroupStatus voters,
 
         @JsonPropertyDescription(
-                "Voters that a promoted node was told and that are not yet known to be committed: until they are, an"
-                        + " election needs promises from both groups.")
+                "New voters that are not yet known to be committed. Until they are, an election " + "needs a quorum of both the old and the new voters.")
         @Nullable
         VoterGroupStatus unfinishedVoters,
 
@@ -83,14 +82,12 @@ public record RedisReplicaSetStatus(
         int failovers,
 
         @JsonPropertyDescription(
-                "When the set last went on without data that it had: by allow-data-loss, or because a cache lost all"
-                        + " its disks.")
+                "The last time that the set continued after losing data, for example by " + "allow-data-loss or because a cache lost all its disks.")
         @Nullable
         LastDataLossStatus lastDataLoss,
 
         @JsonPropertyDescription(
-                "The image that the set runs. A pod that is made anew gets this one; the default of a later operator takes"
-                        + " its place by a rolling update.")
+                "The image that the set runs, also used for re-created pods. The default image of" + " a newer operator replaces it by a rolling update.")
         @Size(max = Bounds.IMAGE_CHARS)
         @Nullable
         String image,
@@ -98,7 +95,7 @@ public record RedisReplicaSetStatus(
         @JsonPropertyDescription("Revision of the spec that the pods should have.") @Size(max = 63) @Nullable
         String revision,
 
-        @JsonPropertyDescription("The revision that a rolling update under way leads to.") @Size(max = 63) @Nullable
+        @JsonPropertyDescription("Target revision of the rolling update in progress.") @Size(max = 63) @Nullable
         String updatingTo,
 
         @JsonPropertyDescription("Number of pods that have the revision.")
@@ -111,17 +108,17 @@ public record RedisReplicaSetStatus(
         @Nullable
         Durability durability,
 
-        @JsonPropertyDescription("The certificate of the nodes, where they have one.") @Nullable
+        @JsonPropertyDescription("TLS mode and certificate of the data nodes, if they have one.") @Nullable
         TlsStatus tls,
 
-        @JsonPropertyDescription("How the set stands to spec.source, or to another set that has taken its writes over.")
+        @JsonPropertyDescription("State of replication from spec.source, or of a cut-over to another set.")
         @Nullable
         SourceStatus source,
 
         @JsonPropertyDescription("The data nodes, by name.") @Size(max = MAX_NODES)
         List<DataNodeStatus> nodes,
 
-        @JsonPropertyDescription("What holds and what does not.") @Size(max = MAX_CONDITIONS)
+        @JsonPropertyDescription("The conditions of the set.") @Size(max = MAX_CONDITIONS)
         List<SetCondition> conditions,
 
         @JsonPropertyDescription("The requests that the pods get while spec.resources is empty. They are chosen once,"
@@ -133,7 +130,7 @@ public record RedisReplicaSetStatus(
         @Nullable
         AcceptedSpecStatus acceptedSpec) {
 
-    /// Twice the maximum replica count, because data nodes that are being removed are listed too.
+    /// The limit of `status.nodes`: twice the maximum replica count, because nodes being removed are listed too.
     static final int MAX_NODES = 2 * Bounds.MAX_REPLICAS;
 
     static final int MAX_CONDITIONS = 32;
@@ -147,7 +144,7 @@ public record RedisReplicaSetStatus(
                 .toList();
     }
 
-    /// A status with the fields of the first release only.
+    /// Convenience constructor for a status without `defaultResources` and `acceptedSpec`.
     public RedisReplicaSetStatus(
             long observedGeneration,
             @Nullable Phase phase,

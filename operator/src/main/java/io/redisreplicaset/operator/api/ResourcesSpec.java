@@ -9,12 +9,12 @@ import java.util.Map;
 /// `spec.resources`: the requests and limits of each data node.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ResourcesSpec(
-        @JsonPropertyDescription("What a node is guaranteed, for example cpu: 500m, memory: 1Gi.")
+        @JsonPropertyDescription("Resource requests of each data node, for example cpu: 500m, memory: 1Gi.")
         @Size(max = Bounds.RESOURCE_ENTRIES)
         Map<String, Quantity> requests,
 
         @JsonPropertyDescription(
-                "What a node may not exceed. The memory limit must be 1.2 times the data plus 160 MiB. maxmemory"
+                "Resource limits of each data node. The memory limit must be 1.2 times the data " + "plus 160 MiB. maxmemory"
                         + " defaults to what the limit holds, and a higher one is capped at that.")
         @Size(max = Bounds.RESOURCE_ENTRIES)
         Map<String, Quantity> limits) {

@@ -32,7 +32,7 @@ public record S3Spec(
         @Pattern(BackupRules.WORD_REGEX)
         String bucket,
 
-        @JsonPropertyDescription("Folder in the bucket under which new backups are put, for example clusters/prod.")
+        @JsonPropertyDescription("Key prefix of new backups, for example clusters/prod.")
         @Size(max = BackupRules.PREFIX_CHARS)
         @Pattern(BackupRules.PATH_REGEX)
         @Nullable

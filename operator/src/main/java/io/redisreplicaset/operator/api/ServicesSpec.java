@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.services`.
+/// `spec.services`: type, addresses and metadata of the Services that clients connect to.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = LabelSyntax.USER_ANNOTATIONS_CEL,
@@ -52,7 +52,7 @@ public record ServicesSpec(
         @Size(max = Bounds.LABEL_ENTRIES)
         Map<String, @Size(max = Bounds.ANNOTATION_VALUE_CHARS) String> annotations,
 
-        @JsonPropertyDescription("PreferClose: <set>-ro leads to replicas in the client's own zone where there are any."
+        @JsonPropertyDescription("PreferClose: <set>-ro routes to replicas in the client's own zone where there " + "are any."
                 + " Needs Kubernetes 1.31.")
         @Nullable
         TrafficDistribution trafficDistribution,
@@ -68,7 +68,7 @@ public record ServicesSpec(
         @Size(max = Bounds.IP_FAMILIES)
         List<IpFamily> ipFamilies,
 
-        @JsonPropertyDescription("The ranges of clients that the load balancers admit. Default: all.")
+        @JsonPropertyDescription("Client CIDRs that the load balancers allow. Default: all.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.CIDR_CHARS) String> loadBalancerSourceRanges,
 
@@ -96,7 +96,7 @@ public record ServicesSpec(
         @Nullable
         ServiceTemplate allNodes,
 
-        @JsonPropertyDescription("Names of your own for the master's Service. Each is a ClusterIP Service that"
+        @JsonPropertyDescription("Additional names for the master's Service. Each is a ClusterIP Service that"
                 + " selects the master. <set> remains.")
         @Size(max = Bounds.MASTER_ALIASES)
         List<@Size(max = Bounds.SERVICE_NAME_CHARS) String> masterAliases,
@@ -124,7 +124,7 @@ public record ServicesSpec(
         masterAliases = Absent.orEmpty(masterAliases);
     }
 
-    /// Services with the default of `sentinelAnnouncesMasterPort`.
+    /// Convenience constructor that leaves `sentinelAnnouncesMasterPort` unset.
     public ServicesSpec(
             ServiceType type,
             Map<String, String> annotations,
@@ -154,7 +154,7 @@ public record ServicesSpec(
                 null);
     }
 
-    /// Services without settings of their own, and without `<set>-all` and aliases.
+    /// Convenience constructor without per-Service overrides, the `<set>-all` Service or master aliases.
     public ServicesSpec(
             ServiceType type,
             Map<String, String> annotations,
@@ -179,12 +179,13 @@ public record ServicesSpec(
                 List.of());
     }
 
-    /// The type of the Service with these settings.
+    /// Returns a Service's effective type: its own override, or else `spec.services.type`.
     public ServiceType typeOf(@Nullable ServiceTemplate service) {
         return service == null || service.type() == null ? type : service.type();
     }
 
-    /// Whether external clients write through `<set>-all`, because `<set>` is not exposed.
+    /// Whether external clients use the `<set>-all` Service, which proxies to the master, because the master's own
+    /// Service is only a ClusterIP.
     public boolean announcesAllNodes() {
         return allNodes != null && typeOf(master) == ServiceType.CLUSTER_IP;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 /// One entry of `status.conditions`, in Kubernetes' usual shape.
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SetCondition(
-        @JsonPropertyDescription("What the condition is about.")
+        @JsonPropertyDescription("Type of the condition.")
         @Required
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         ConditionType type,
@@ -22,16 +22,16 @@ public record SetCondition(
         @JsonPropertyDescription("True, False, or Unknown.") @Required
         ConditionStatus status,
 
-        @JsonPropertyDescription("One word why.") @Required @Size(min = 1, max = MAX_REASON_CHARS)
+        @JsonPropertyDescription("Machine-readable reason, in CamelCase.") @Required @Size(min = 1, max = MAX_REASON_CHARS)
         String reason,
 
-        @JsonPropertyDescription("One sentence why, for a person.") @Required @Size(max = MAX_MESSAGE_CHARS)
+        @JsonPropertyDescription("Human-readable explanation.") @Required @Size(max = MAX_MESSAGE_CHARS)
         String message,
 
         @JsonPropertyDescription("When the status last changed.") @Required @JsonFormat(shape = JsonFormat.Shape.STRING)
         Instant lastTransitionTime,
 
-        @JsonPropertyDescription("The generation of the spec that this was judged by.") @Required
+        @JsonPropertyDescription("The metadata.generation that this condition is based on.") @Required
         long observedGeneration) {
 
     static final int MAX_REASON_CHARS = 128;

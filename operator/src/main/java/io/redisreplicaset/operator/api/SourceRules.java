@@ -17,7 +17,7 @@ record SourceRules(SpecRules rules) {
             AuthRules.problems("spec.source.secretRef", secret)
                     .forEach(problem -> rules.problem(problem.field(), problem.wanted(), problem.got()));
         } else if (source.username() != null) {
-            rules.problem("spec.source.username", "secretRef beside it", "a user without a password");
+            rules.problem("spec.source.username", "secretRef to be set as well", "a user without a password");
         }
         SourceSpec.Tls tls = source.tls();
         if (tls != null) {

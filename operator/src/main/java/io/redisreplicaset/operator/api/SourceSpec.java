@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.source`.
+/// `spec.source`: an external Redis, Valkey or other set to replicate from, for a migration.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "!has(self.username) || has(self.secretRef)",
@@ -26,7 +26,7 @@ public record SourceSpec(
         @Pattern(SourceSpec.HOST_REGEX)
         String host,
 
-        @JsonPropertyDescription("Its port.") @Default("6379") @Min(1) @Max(SourceSpec.MAX_PORT)
+        @JsonPropertyDescription("Port of the source's master.") @Default("6379") @Min(1) @Max(SourceSpec.MAX_PORT)
         Integer port,
 
         @JsonPropertyDescription("The ACL user to log in as. Default: the user `default`.")
@@ -59,7 +59,7 @@ public record SourceSpec(
     public record Tls(
             @JsonPropertyDescription(
                     "A Secret whose ca.crt has signed the source's certificate. Default: the public CAs"
-                            + " that the node's Java knows.")
+                            + " in the JVM's trust store.")
             @Size(min = 1, max = Bounds.OBJECT_NAME_CHARS)
             @Nullable
             String caSecretName,

@@ -25,7 +25,7 @@ public enum SourceState {
     @JsonProperty("Diverged")
     DIVERGED("Diverged"),
 
-    /// `spec.source` was removed without a cut-over.
+    /// `spec.source` was removed before the cut-over, the step that moves writes from the external server to this set.
     @JsonProperty("Detached")
     DETACHED("Detached"),
 

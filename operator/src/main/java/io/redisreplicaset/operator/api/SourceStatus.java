@@ -9,23 +9,21 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/// `status.source`.
+/// `status.source`: state and lag of replication from the external server in `spec.source`.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record SourceStatus(
-        @JsonPropertyDescription("One word for it; the condition SourceLinked has the sentence.")
+        @JsonPropertyDescription("State of replication from the source. The condition SourceLinked has details.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         SourceState state,
 
-        @JsonPropertyDescription("At least so many seconds of the source's writes may be missing, in coarse steps. The"
-                + " metrics of the master are exact.")
+        @JsonPropertyDescription("Replication lag behind the source in seconds, rounded down to coarse steps. The " + "master's metrics have the exact value.")
         @Nullable
         Long lagSeconds,
 
         @JsonPropertyDescription(
-                "What the annotations replace-data and cutover=force: call the data that the set holds now."
-                        + " It changes with the master, and with each copy.")
+                "ID of the set's current data, for the annotations replace-data and " + "cutover=force:. It changes with the master and with each full sync.")
         @Size(max = 40)
         @Nullable
         String dataName) {}

@@ -43,9 +43,9 @@ final class SpecReader extends JsonDeserializer<RedisReplicaSetSpec> {
 
     /// How to handle a field that this release does not know.
     enum UnknownField {
-        /// For objects from the API server, which may have fields of a newer release.
+        /// Drop unknown fields. Used for objects from the API server, which may have fields of a newer release.
         IGNORE,
-        /// For files, in which an unknown field is probably a typo.
+        /// Reject unknown fields. Used for manifest files, where an unknown field is probably a typo.
         REFUSE
     }
 

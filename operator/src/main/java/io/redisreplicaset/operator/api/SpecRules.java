@@ -72,7 +72,8 @@ public final class SpecRules {
         return List.of();
     }
 
-    /// Like [#nameProblems], for a set that an earlier release may have created.
+    /// Validates the name of an existing set. Unlike [#nameProblems] it accepts the suffix `-sentinel`, which an
+    /// earlier release allowed.
     static List<Problem> existingNameProblems(@Nullable String name) {
         boolean wasAllowed = name != null && SetName.isValid(name) && name.endsWith(SetName.SENTINEL_ENDING);
         return wasAllowed ? List.of() : nameProblems(name);
@@ -187,7 +188,7 @@ public final class SpecRules {
         if (old.hibernated() && spec.replicas() < old.replicas()) {
             problem(
                     "spec.replicas",
-                    old.replicas() + " or more until the set is awake",
+                    old.replicas() + " or more while the set is hibernated",
                     String.valueOf(spec.replicas()));
         }
         PersistenceSpec now = spec.persistence();
@@ -196,7 +197,7 @@ public final class SpecRules {
             problem("spec.persistence.enabled", before.enabled() + " as it was created", String.valueOf(now.enabled()));
         }
         if (!Objects.equals(spec.passwordSecret(), old.passwordSecret())) {
-            problem("spec.auth", "what it was when the set was created", "another Secret");
+            problem("spec.auth", "the Secret that the set was created with", "another Secret");
         }
     }
 

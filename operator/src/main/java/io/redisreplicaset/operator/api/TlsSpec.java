@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.tls`.
+/// `spec.tls`: certificates and client authentication. Its presence enables TLS.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "!has(self.secretName) || self.secretName.matches('" + NameSyntax.OBJECT_REGEX + "')",
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
         message = "is for the operator's certificate, and not for that of secretName")
 public record TlsSpec(
         @JsonPropertyDescription("A Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager"
-                + " writes it. Default: the operator makes a CA and a certificate, and renews both.")
+                + " writes it. Default: the operator generates a CA and a certificate, and renews both.")
         @Size(max = Bounds.OBJECT_NAME_CHARS)
         @Nullable
         String secretName,
@@ -43,18 +43,15 @@ public record TlsSpec(
         @Nullable
         String caSecretName,
 
-        @JsonPropertyDescription("Whether a TLS client must show a certificate of a trusted CA, besides its password."
-                + " Optional checks one that is shown. A change is a rolling update.")
+        @JsonPropertyDescription("Whether a TLS client must present a certificate from a trusted CA, in addition " + "to its password. Optional verifies one if it is presented. A change is a rolling" + " update.")
         @Default("None")
         ClientAuth clientAuth,
 
-        @JsonPropertyDescription("When true the same ports take clients without TLS too, for a migration. Nodes and"
-                + " operator use TLS all the same. A change is a rolling update.")
+        @JsonPropertyDescription("When true the same ports also accept plaintext clients, for a migration. The " + "data nodes and the operator still use TLS. A change is a rolling update.")
         @Default("false")
         boolean allowPlain,
 
-        @JsonPropertyDescription("Further names in the operator's certificate, such as that of a load balancer. Those"
-                + " of the Services and pods are always in it.")
+        @JsonPropertyDescription("Additional DNS names in the generated certificate, such as a load balancer's. " + "The names of the Services and pods are always included.")
         @Size(max = Bounds.LIST_ENTRIES)
         List<@Size(max = Bounds.OBJECT_NAME_CHARS) String> dnsNames) {
 

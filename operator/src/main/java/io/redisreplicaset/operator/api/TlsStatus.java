@@ -11,12 +11,11 @@ import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// `status.tls`.
+/// `status.tls`: the TLS mode that all data nodes have reached, and their current certificate.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TlsStatus(
-        @JsonPropertyDescription("How far every node has come. Plain: no TLS yet. Allowed: clients may use it."
-                + " Preferred: the nodes use it too. Required: nothing else is taken.")
+        @JsonPropertyDescription("The TLS mode that every node has reached. Plain: no TLS. Allowed: clients may " + "use TLS. Preferred: the nodes use it too. Required: plaintext is rejected.")
         @JsonFormat(with = READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @Nullable
         TlsMode mode,
@@ -24,7 +23,7 @@ public record TlsStatus(
         @JsonPropertyDescription("SHA-256 of the certificate that the nodes are given.") @Required @Size(max = 64)
         String certificate,
 
-        @JsonPropertyDescription("When that certificate ends, or a CA above it if that is sooner.")
+        @JsonPropertyDescription("When the certificate expires, or a CA in its chain if that is sooner.")
         @Required
         @JsonFormat(shape = JsonFormat.Shape.STRING)
         Instant notAfter) {}

@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.topology`.
+/// `spec.topology`: the shape of replication (star, chain or tree) and the spread over zones.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
         value = "!has(self.maxFanOut) || self.type == 'Tree'",
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record TopologySpec(
         @JsonPropertyDescription("Star: every replica follows the master. Chain: each replica follows the one before"
                 + " it, so the master feeds a single replica. Tree: each node feeds up to maxFanOut"
-                + " replicas. Can be changed at any time; nodes are pointed anew without a restart.")
+                + " replicas. Can be changed at any time; replicas are repointed without a restart.")
         @Default("Star")
         TopologyType type,
 

@@ -7,10 +7,10 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/// `spec.update`.
+/// `spec.update`: the pace of a rolling update, and whether replacing the master needs approval.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record UpdateSpec(
-        @JsonPropertyDescription("Automatic: the master hands over and is replaced once the replicas are. Supervised:"
+        @JsonPropertyDescription("Automatic: the master switches over and is replaced after the replicas. Supervised:"
                 + " that step waits until the annotation redisreplicaset.io/approve-master-update names"
                 + " status.revision.")
         @Default("Automatic")

@@ -11,7 +11,7 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VoterGroupStatus(
-        @JsonPropertyDescription("The voters, by the identity of their disks.") @Size(max = Bounds.MAX_REPLICAS)
+        @JsonPropertyDescription("The voters, identified by disk ID.") @Size(max = Bounds.MAX_REPLICAS)
         List<VoterStatus> members,
 
         @JsonPropertyDescription("How many of them, the master included, must hold a write for it to be committed.")

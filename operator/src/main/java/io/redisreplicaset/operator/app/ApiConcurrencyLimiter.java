@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /// resource and the master's EndpointSlice) have their own semaphore. So do Secrets, which an external KMS can stall.
 /// Lease requests and watches are not limited.
 final class ApiConcurrencyLimiter implements HttpClient {
-    /// Permits per semaphore. The three together stay well below the API server's 100 streams per connection.
+    /// Concurrent requests per category (failover, Secrets, other). The sum stays well below the API server's limit
+    /// of 100 HTTP/2 streams per connection.
     static final int PERMITS = 12;
 
     private static final Pattern SECRETS = Pattern.compile("/api/v1/namespaces/[^/]+/secrets(/|$)");

@@ -31,6 +31,8 @@ final class ApiServerWait {
         this.namespaces = namespaces;
     }
 
+    /// Blocks until the RedisReplicaSets can be listed.
+    ///
     /// @return false if the wait was cancelled
     boolean await() {
         try {

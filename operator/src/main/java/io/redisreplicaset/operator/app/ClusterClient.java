@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
 /// Creates the Kubernetes client, from the in-cluster configuration or else the kubeconfig.
 final class ClusterClient {
-    /// A failover may be waiting for a request, so a slow one is better timed out and retried.
+    /// The timeout of API requests. It is short because a failover may be waiting, and a retry is often faster.
     private static final int REQUEST_TIMEOUT_MILLIS = 5_000;
 
     /// Few retries, because callers have their own retry logic.
@@ -52,9 +52,10 @@ final class ClusterClient {
                 JsonMapper.builder()
                         .addMixIn(ObjectMeta.class, WithoutManagedFields.class)
                         .build(),
-                // No class search: the first unknown kind would load all model classes, 40 MB.
+                // Disable the classpath search for kinds: the first unknown kind would load 40 MB of model classes.
                 false);
-        // A Status object signals an expired watch. Without it the watch would retry the same resourceVersion forever.
+        // Register Status, with which the API server reports an expired watch. If it cannot be parsed, the watch
+        // retries the same resourceVersion forever.
         serialization.registerKubernetesResource(Status.class);
         return serialization;
     }

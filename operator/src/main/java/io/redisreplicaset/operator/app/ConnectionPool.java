@@ -81,7 +81,7 @@ final class ConnectionPool {
             return;
         }
         try {
-            // Any response counts, so the probe needs no credentials.
+            // Probe /livez without credentials: even a 401 proves that the connection is alive.
             probe(
                     HttpRequest.newBuilder(uri.resolve("/livez"))
                             .timeout(PROBE_TIMEOUT)
@@ -111,7 +111,7 @@ final class ConnectionPool {
             } while (!answered.await(PROBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     && isSilent.getAsBoolean()
                     && !waiting.isDone());
-            // Wait once more: an API server that was only stalled answers on old and new connections alike.
+            // Give the old connections one more interval: an API server that was only slow answers on them too.
             Thread.sleep(PROBE_INTERVAL);
             if (answered.getCount() == 0 && isSilent.getAsBoolean()) {
                 LOG.warn("the API server answers only on new connections: replacing the old ones");

@@ -39,7 +39,7 @@ final class LeaderElectionConfig implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionConfig.class);
 
-    /// The part of the operator that depends on the lease.
+    /// The operator's callbacks for leader election: how urgently it needs the Lease, and when it gains or loses it.
     interface Candidate {
         Takeover takeover();
 
@@ -98,7 +98,7 @@ final class LeaderElectionConfig implements AutoCloseable {
             if (won.isEmpty()) {
                 leadsUntil = Instant.MIN;
             }
-            // Report a loss even if the request succeeded after the renew deadline: reconciles were skipped meanwhile.
+            // Report lost leadership even if a late renewal succeeded: reconciles were skipped after the deadline.
             noteLoss(candidate);
             won.ifPresent(why -> lead(candidate, why));
             return leads();
@@ -170,7 +170,7 @@ final class LeaderElectionConfig implements AutoCloseable {
         return client.leases().inNamespace(namespace).withName(name).get();
     }
 
-    /// Fails with a conflict if the lease has changed since it was read.
+    /// Creates or updates the Lease. Fails with a conflict if it has changed since it was read.
     private void write(@Nullable Lease present, LeaseSpec next) {
         if (present == null) {
             client.resource(new LeaseBuilder()
@@ -195,7 +195,7 @@ final class LeaderElectionConfig implements AutoCloseable {
         }
         closed.countDown();
         try {
-            // A renewal in flight would conflict with the release.
+            // Wait for the election thread first: a renewal in flight would conflict with releasing the Lease.
             if (running.join(RENEW_INTERVAL) && leads()) {
                 release();
             }

@@ -48,7 +48,7 @@ final class LeaseRule {
             return Optional.of(holder + " let it expire");
         }
         if (takeover != Takeover.AT_EXPIRY && silence.compareTo(SILENT_AFTER) >= 0) {
-            return Optional.of(holder + " is silent and a set needs an operator");
+            return Optional.of(holder + " has stopped renewing it and a set needs an operator");
         }
         return takeover == Takeover.NOW && !now.isBefore(cooldownEnds)
                 ? Optional.of(holder + " has not begun a failover that is due")

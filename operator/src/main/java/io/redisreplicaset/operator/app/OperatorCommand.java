@@ -12,12 +12,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// `rrs operator`
+/// The `rrs operator` subcommand: parses the options and runs the Kubernetes operator.
 @Command(
         name = "operator",
         description = {
-            "Looks after the RedisReplicaSets of a Kubernetes cluster.",
-            "The cluster is that of the pod it runs in, else that of the kubeconfig."
+            "Manages the RedisReplicaSets of a Kubernetes cluster.",
+            "Uses the in-cluster configuration in a pod, and the kubeconfig otherwise."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -34,23 +34,21 @@ final class OperatorCommand implements Callable<Integer> {
             names = "--namespaces",
             split = ",",
             paramLabel = "NAMESPACE",
-            description = "Namespaces whose sets are looked after, separated by commas. Default: all. [RRS_NAMESPACES]",
+            description = "Comma-separated namespaces to watch. Default: all. [RRS_NAMESPACES]",
             defaultValue = "${env:RRS_NAMESPACES}")
     private @Nullable List<String> namespaces;
 
     @Option(
             names = "--data-node-image",
             paramLabel = "IMAGE",
-            description = "Image of the data nodes of sets that name none. Default: that of this release."
-                    + " [RRS_DATA_NODE_IMAGE]",
+            description = "Data node image for sets without spec.image. Default: this release's image. " + "[RRS_DATA_NODE_IMAGE]",
             defaultValue = "${env:RRS_DATA_NODE_IMAGE}")
     private @Nullable String dataNodeImage;
 
     @Option(
             names = "--operator-image",
             paramLabel = "IMAGE",
-            description = "The operator's own image, in which backups are moved. Default: that of this release."
-                    + " [RRS_OPERATOR_IMAGE]",
+            description = "The operator's own image, which runs backups and restores. Default: this " + "release's image. [RRS_OPERATOR_IMAGE]",
             defaultValue = "${env:RRS_OPERATOR_IMAGE}")
     private @Nullable String operatorImage;
 
@@ -58,8 +56,7 @@ final class OperatorCommand implements Callable<Integer> {
             names = "--leader-election",
             negatable = true,
             description =
-                    "Whether to wait for a lease. Without it two operators are harmless, and get in each other's way."
-                            + " [RRS_LEADER_ELECTION]",
+                    "Reconcile only while holding a Lease. Without it two operators are safe, but " + "slow each other down. [RRS_LEADER_ELECTION]",
             defaultValue = "${env:RRS_LEADER_ELECTION:-true}",
             fallbackValue = "true")
     private boolean leaderElection = true;
@@ -89,8 +86,7 @@ final class OperatorCommand implements Callable<Integer> {
     @Option(
             names = "--page-port",
             paramLabel = "PORT",
-            description = "Port of a page that shows the sets, on the loopback address; 0 takes a free one."
-                    + " Default: no page. [RRS_PAGE_PORT]",
+            description = "Port of the read-only dashboard, on the loopback address; 0 picks a free port. " + "Default: no dashboard. [RRS_PAGE_PORT]",
             defaultValue = "${env:RRS_PAGE_PORT}")
     private @Nullable Integer pagePort;
 
@@ -112,7 +108,7 @@ final class OperatorCommand implements Callable<Integer> {
         for (String namespace : watched) {
             if (!NAMESPACE.matcher(namespace).matches()) {
                 throw new ParameterException(
-                        spec.commandLine(), "Invalid value for --namespaces: '" + namespace + "' is no namespace");
+                        spec.commandLine(), "Invalid value for --namespaces: '" + namespace + "' is not a valid namespace name");
             }
         }
         checkPort("--port", port);

@@ -52,7 +52,8 @@ final class OperatorProcess implements AutoCloseable {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         metrics = new OperatorMetrics(registry);
         bindJvm(registry);
-        // The id is new at each start, because data nodes promise an epoch to one process, not to a pod.
+        // Add a random suffix to the pod name: votes are granted to one operator process, and a restarted operator must
+        // not reuse them.
         String coordinator = pod + "-"
                 + HexFormat.of().toHexDigits(RandomGenerator.getDefault().nextInt());
         recorder = new EventRecorder(client, coordinator, metrics, InstantSource.system());
@@ -99,7 +100,7 @@ final class OperatorProcess implements AutoCloseable {
         PageServer server = new PageServer(port, new MonotonicClock());
         page = server;
         server.show(new DashboardSource(reconciler::shown, Optional.empty()));
-        LOG.info("the page is at {}", server.address());
+        LOG.info("the dashboard is at {}", server.address());
         return server.address();
     }
 
@@ -107,7 +108,7 @@ final class OperatorProcess implements AutoCloseable {
     void start() {
         health.start();
         LOG.info(
-                "rrs {} looks after the sets of {}; health and metrics on port {}",
+                "rrs {} manages the sets in {}; health and metrics on port {}",
                 RrsVersion.text(),
                 settings.namespaces().isEmpty() ? "all namespaces" : String.join(", ", settings.namespaces()),
                 health.port());
@@ -157,7 +158,7 @@ final class OperatorProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        LOG.info("ending");
+        LOG.info("shutting down");
         apiServer.cancel();
         operator.stop();
         reconciler.close();

@@ -35,7 +35,8 @@ final class OperatorSdkConfig {
 
     private OperatorSdkConfig() {}
 
-    /// Without the framework's leader election, which runs no reconcile on a standby: see [LeaderElectionConfig].
+    /// Applies the SDK's global settings. Its leader election stays off, because it would keep a standby from
+    /// observing the sets; [LeaderElectionConfig] is used instead.
     static void configure(ConfigurationServiceOverrider configuration, KubernetesClient client) {
         configuration
                 .withKubernetesClient(client)
@@ -53,7 +54,7 @@ final class OperatorSdkConfig {
                 // Exit if an informer dies: a restart is better than a silently stale cache.
                 .withInformerStoppedHandler((informer, failure) -> {
                     if (failure != null) {
-                        LOG.error("the watch of {} ended for good: ending", informer.getApiTypeClass(), failure);
+                        LOG.error("the watch of {} failed permanently: exiting", informer.getApiTypeClass(), failure);
                         Runtime.getRuntime().halt(EXIT_FAILURE);
                     }
                 });

@@ -29,7 +29,7 @@ final class PingedWatch implements WebSocket.Listener {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile @Nullable WebSocket socket;
 
-    /// @param open holds this watch for as long as it is open
+    /// @param open the shared set of open watches; this watch adds itself when it opens and removes itself when it ends
     PingedWatch(String path, WebSocket.Listener informer, Set<PingedWatch> open) {
         this.path = path;
         this.informer = informer;

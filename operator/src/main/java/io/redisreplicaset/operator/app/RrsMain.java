@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /// The entry point of the operator's jar: the `rrs` command and its subcommands.
 @Command(
         name = "rrs",
-        description = "Keeps replicated Redis-protocol data alive: as a Kubernetes operator, or on this machine.",
+        description = "Runs replicated Redis-protocol servers, as a Kubernetes operator or on this machine.",
         mixinStandardHelpOptions = true,
         versionProvider = RrsVersion.class,
         synopsisSubcommandLabel = "COMMAND",

@@ -4,10 +4,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// `rrs version`
+/// The `rrs version` subcommand: prints the versions of rrs and Java.
 @Command(
         name = "version",
-        description = "Prints the release and the Java that runs it.",
+        description = "Prints the versions of rrs and Java.",
         mixinStandardHelpOptions = true)
 final class VersionCommand implements Runnable {
     @Spec

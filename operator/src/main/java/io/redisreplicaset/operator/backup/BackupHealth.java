@@ -43,13 +43,13 @@ public record BackupHealth(SetCondition condition, Optional<Instant> lastGood, O
         Optional<RedisReplicaSetBackup> failed = newest(own, Set.of(BackupPhase.COMPLETED, BackupPhase.FAILED))
                 .filter(backup -> backup.getStatus().phase() == BackupPhase.FAILED);
         String last = good.map(backup ->
-                        "The last good backup is " + backup.getMetadata().getName() + ", of " + since)
-                .orElse("There is no good backup");
+                        "The last successful backup is " + backup.getMetadata().getName() + ", started at " + since)
+                .orElse("There is no successful backup");
         Verdict verdict;
         if (isUnreadable) {
             verdict = new Verdict(
                     "InvalidSchedule",
-                    "spec.backup.schedule: wanted minute, hour, day, month and weekday as cron" + " has them, got '"
+                    "spec.backup.schedule: wanted a cron expression (minute, hour, day, month, " + "weekday), got '"
                             + policy.schedule() + "'. " + last);
         } else if (failed.isPresent()) {
             verdict = new Verdict(

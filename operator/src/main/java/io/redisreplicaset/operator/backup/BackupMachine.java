@@ -34,7 +34,7 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
     /// How long a backup waits for a missing replica set or master before it fails.
     static final Duration PENDING_TIMEOUT = Duration.ofMinutes(10);
 
-    /// Velero puts it on every object that it restores.
+    /// The label that Velero adds to every object that it restores.
     private static final String VELERO_RESTORE_LABEL = "velero.io/restore-name";
 
     /// @param job the state of the last attempt's Job, or of the deletion Job if the backup is expiring
@@ -42,7 +42,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
         return ofEarlierRun().orElseGet(() -> advance(job));
     }
 
-    /// A backup that has run never runs again, even without its status: it would hold today's data under an old name.
+    /// Handles a backup resource that has already run but lost its status, for example in a cluster restore. It
+    /// must not run again, because it would store today's data under an old name.
     private Optional<BackupStep> ofEarlierRun() {
         BackupPhase phase = status().phase();
         boolean isNew = phase == null && status().attempts() == 0;
@@ -82,7 +83,7 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
         Optional<RedisReplicaSet> own = ownSet();
         if (own.isEmpty()) {
             return status().attempts() > 0
-                    ? fail("Its set is gone")
+                    ? fail("The set was deleted")
                     : await("There is no set " + backup.getSpec().setName());
         }
         Optional<BackupStore> store = Optional.ofNullable(status().store())
@@ -94,10 +95,10 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
         RedisReplicaSetStatus ofSet = own.get().getStatus();
         Optional<String> node = source(ofSet);
         if (node.isEmpty()) {
-            return await("The set has no master that serves: " + Objects.toString(ofSet.phaseReason(), "it is new"));
+            return await("The set has no serving master: " + Objects.toString(ofSet.phaseReason(), "it is new"));
         }
         if (awaitsFullSync(ofSet.source())) {
-            return await("The set has no copy of its source yet");
+            return await("The set has not finished its first full sync from spec.source");
         }
         BackupStatus begun = status().withNextAttempt(own.get().getMetadata().getUid(), node.get(), store.get(), now);
         return new BackupStep.Write(
@@ -138,7 +139,7 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                 ownSet().filter(own ->
                                 !hasLasted(BackupPolicy.timeout(own.getSpec().backup())))
                         .<BackupStep>map(BackupStep.StartSaving::new)
-                        .orElseGet(() -> retry("its Job is gone, or could not be made"));
+                        .orElseGet(() -> retry("its Job was deleted or could not be created"));
             case JobOutcome.UnderWay(Optional<String> obstacle) ->
                 updateStatus(
                         BackupPhase.RUNNING,
@@ -154,7 +155,7 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
             case JobOutcome.Succeeded(String words) ->
                 TransferResult.of(words)
                         .map(this::complete)
-                        .orElseGet(() -> retry("its pod is gone, and its checksum with it"));
+                        .orElseGet(() -> retry("its pod was deleted before the checksum was read"));
             case JobOutcome.Failed(String why) -> retry(why);
         };
     }
@@ -180,7 +181,8 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
                 status().attempts() == 0 ? new BackupStep.Forget() : new BackupStep.StartRemoving();
             case JobOutcome.UnderWay _ -> new BackupStep.Wait();
             case JobOutcome.Succeeded _ -> new BackupStep.Forget();
-            // The error that failed the upload also fails the cleanup. Give up, or such backups would pile up.
+            // Cleanup after a failed upload usually fails for the same reason. Delete the backup resource anyway, or
+            // such resources would pile up.
             case JobOutcome.Failed _ when status().path() == null -> new BackupStep.Forget();
             // The failed Job is deleted after a while and then re-created, which retries the deletion.
             case JobOutcome.Failed(String why) -> notRemoved(why);
@@ -190,7 +192,7 @@ public record BackupMachine(RedisReplicaSetBackup backup, Optional<RedisReplicaS
 
     private BackupStep notRemoved(String why) {
         return updateStatus(
-                BackupPhase.EXPIRING, "Its files could not be removed: " + why, Optional.of(Reason.BACKUP_NOT_REMOVED));
+                BackupPhase.EXPIRING, "The backup's files could not be removed: " + why, Optional.of(Reason.BACKUP_NOT_REMOVED));
     }
 
     private BackupStep await(String why) {

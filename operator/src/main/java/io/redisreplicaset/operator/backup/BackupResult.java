@@ -36,7 +36,7 @@ public record BackupResult(
             return Optional.of(JSON.writeValueAsString(new BackupResult(
                     backup.getMetadata().getName(), backup.getMetadata().getUid(), status)));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a backup's status can be written as JSON", e);
+            throw new IllegalStateException("cannot serialize the backup status as JSON", e);
         }
     }
 
@@ -44,7 +44,7 @@ public record BackupResult(
         return on(backup).map(BackupResult::status).filter(BackupResult::isFinal);
     }
 
-    /// Whether the backup's file was written by another object, of which this is a copy.
+    /// Whether this resource is a restored copy of the backup that wrote the file: its annotation has another UID.
     static boolean isRestored(RedisReplicaSetBackup backup) {
         return on(backup)
                 .filter(result -> !backup.getMetadata().getUid().equals(result.uid()))

@@ -16,7 +16,7 @@ public sealed interface BackupStep {
     /// Update the status by compare-and-swap, then emit an Event with `reason` and the status message.
     record Write(BackupStatus status, Optional<Reason> reason) implements BackupStep {}
 
-    /// Create the Job for the attempt recorded in the status.
+    /// Create the Job that takes and uploads the RDB snapshot, for the attempt number in the backup's status.
     record StartSaving(RedisReplicaSet set) implements BackupStep {}
 
     /// Create the Job that deletes the files of all attempts.

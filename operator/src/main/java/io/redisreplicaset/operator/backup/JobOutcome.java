@@ -82,7 +82,8 @@ public sealed interface JobOutcome {
                 .findFirst();
     }
 
-    /// The Job controller writes `startTime` after its first attempt to create the pod.
+    /// Explains why a Job has no pod. Empty until `startTime` is set, which the Job controller does after it first
+    /// tries to create one.
     private static Optional<String> missingPod(Job job) {
         return Optional.ofNullable(job.getStatus())
                 .map(JobStatus::getStartTime)
@@ -96,7 +97,7 @@ public sealed interface JobOutcome {
             return new Succeeded(words);
         }
         return new Failed(
-                words.isEmpty() ? "its process ended with code " + end.getExitCode() + ", " + end.getReason() : words);
+                words.isEmpty() ? "its process exited with code " + end.getExitCode() + ", " + end.getReason() : words);
     }
 
     /// Derives the outcome from the Job's conditions, for a Job whose pod was deleted or never created.

@@ -78,7 +78,7 @@ public sealed interface RestorePlan {
 
     private static RestorePlan from(@Nullable BackupStore store, @Nullable String path, @Nullable String sha256) {
         return store == null || path == null
-                ? new Waiting("The backup names no store or no path")
+                ? new Waiting("The backup's store or path is missing")
                 : new From(new RestoreContainer.Source(store, path, Optional.ofNullable(sha256)));
     }
 }

@@ -69,7 +69,7 @@ final class ActionRunner {
         this.executor = executor;
     }
 
-    /// A thread for each action.
+    /// Returns an executor that runs each action on a new virtual thread.
     static Executor ofThreads(SetRuntime runtime) {
         return action ->
                 Thread.ofVirtual().name("action-" + runtime.intent().setName()).start(action);
@@ -197,7 +197,7 @@ final class ActionRunner {
                 yield COOLDOWN;
             }
             case Action.SaveRecord _, Action.Emit _, Action.WaitUntil _ ->
-                throw new IllegalStateException("the coordinator itself does this: " + action);
+                throw new IllegalStateException("this action must be executed by SetCoordinator: " + action);
         };
     }
 

@@ -23,7 +23,7 @@ final class EventDeduplicator {
     private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(30);
     private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
-    /// A reported state that returns within this time is flapping, and is not reported as new.
+    /// A problem that recurs within this time after it ended is flapping, and causes no new Event.
     private static final Duration OVER_AFTER = Duration.ofSeconds(2);
 
     private static final int MAX_REMEMBERED = 256;
@@ -57,7 +57,7 @@ final class EventDeduplicator {
     private final InstantSource clock;
     private final Map<State, StateHistory> states = new HashMap<>();
 
-    /// The last emitted action Event for each node.
+    /// Per data node, the last Event that reported an action rather than an ongoing state. Used to drop repeats.
     private final Map<Optional<String>, EmittedAction> lastActions = new LinkedHashMap<>();
 
     EventDeduplicator(InstantSource clock) {

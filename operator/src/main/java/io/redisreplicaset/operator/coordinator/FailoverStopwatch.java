@@ -48,7 +48,8 @@ final class FailoverStopwatch {
             listener.accept(withoutStages(save));
         }
         if (open.isPresent() && !isOf(before.attempt(), open.get().epoch())) {
-            // Clients were never routed to the previous master, so publish its timeline without the routing stage.
+            // A new election began before clients were routed to the previous winner. Publish the previous election's
+            // timings without the routing stage.
             if (lap != null && lap.isPromoted) {
                 publish(lap);
             }
@@ -157,7 +158,7 @@ final class FailoverStopwatch {
                 endStage(Stage.FENCE, decidedAt);
                 endStage(Stage.SELECT, storedAt);
                 outcome = eventMessages(save);
-                // Do not assign `next`: persisting it may have rounded its start time.
+                // Copy only target and voters from `next`: its start time may have been rounded in the status.
                 attempt = attempt.promoting(
                         next.target().orElseThrow(), next.votersToBe().orElseThrow());
             }

@@ -17,7 +17,7 @@ record FullMemoryHold(NodeStatus.Memory lastFull, Instant lastFullAt) {
     private static final Duration HOLD = Duration.ofMinutes(5);
     private static final Duration HOLD_AFTER_FREEING = Duration.ofSeconds(30);
 
-    /// The share of `used_memory` that must be freed for the shorter hold.
+    /// If `used_memory` drops by this fraction, the master stops counting as full after 30 s instead of 5 minutes.
     private static final double FREED_SHARE = 0.1;
 
     FullMemoryHold next(NodeStatus status, Instant now) {

@@ -64,7 +64,7 @@ final class NodeLink implements AutoCloseable {
         this.timeout = timeout;
         this.clock = clock;
         this.wakeup = wakeup;
-        this.status = new Observation.Unknown<>("it was not asked yet", clock.instant());
+        this.status = new Observation.Unknown<>("it has not been polled yet", clock.instant());
         this.watch = new NodeWatch(this, poll, clock, wakeup);
     }
 
@@ -192,7 +192,7 @@ final class NodeLink implements AutoCloseable {
         try {
             return scripts.activity(call(UnreportedScripts.PING), clock.instant());
         } catch (IOException unanswered) {
-            // CLIENT PAUSE blocks PING but not STATUS, so the status is still valid.
+            // Treat the node as idle, not as down: CLIENT PAUSE blocks PING, and REPLICASET STATUS has just succeeded.
             disconnect();
             scripts.forget();
             return Activity.IDLE;

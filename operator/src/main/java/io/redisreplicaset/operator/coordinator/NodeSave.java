@@ -39,7 +39,7 @@ public final class NodeSave {
             pause();
         }
         if (!awaitSaveFinished().contains("rdb_last_bgsave_status:ok")) {
-            throw new IOException("its save failed");
+            throw new IOException("BGSAVE failed; see the data node's log");
         }
     }
 
@@ -48,7 +48,7 @@ public final class NodeSave {
     private boolean tryStartSave() throws IOException {
         RespReply reply = node.call(REPLY, List.of("BGSAVE"));
         if (reply instanceof RespReply.Failure(String error) && !error.contains("in progress")) {
-            throw new IOException("it refuses to save: " + error);
+            throw new IOException("BGSAVE was rejected: " + error);
         }
         return reply.equals(new RespReply.Text("Background saving started"));
     }
@@ -58,7 +58,7 @@ public final class NodeSave {
         while (true) {
             RespReply reply = node.call(REPLY, List.of("INFO", "persistence"));
             if (!(reply instanceof RespReply.Bulk(String info))) {
-                throw new IOException("INFO: wanted a text, got " + reply);
+                throw new IOException("INFO: wanted a bulk string, got " + reply);
             }
             if (info.contains("rdb_bgsave_in_progress:0")) {
                 return info;
@@ -69,7 +69,7 @@ public final class NodeSave {
 
     private void pause() throws IOException, InterruptedException {
         if (clock.instant().isAfter(deadline)) {
-            throw new IOException("it has not saved within " + LONGEST_SAVE.toMinutes() + " minutes");
+            throw new IOException("BGSAVE did not finish within " + LONGEST_SAVE.toMinutes() + " minutes");
         }
         Thread.sleep(POLL);
     }

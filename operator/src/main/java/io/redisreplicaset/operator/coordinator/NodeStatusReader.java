@@ -47,7 +47,7 @@ final class NodeStatusReader {
         try {
             StatusMap map = StatusMap.of(reply);
             if (!map.text("setId").equals(setId) || !map.text("name").equals(name)) {
-                return new Reading.Invalid("under its address answers " + map.text("name") + " of set '"
+                return new Reading.Invalid("its address belongs to " + map.text("name") + " of set '"
                         + map.text("setId") + "' instead");
             }
             return new Reading.Parsed(status(map));
@@ -126,7 +126,8 @@ final class NodeStatusReader {
             return new NodeStatus.Timing(
                     map.whole("heardMasterEpoch"), map.whole("heardMasterMs", -1), map.whole("servingMs", -1));
         }
-        // Older releases report this only in the master's peer entry, until that node changes its role or address.
+        // Older data nodes lack `heardMasterEpoch`, so read the last contact with the master from their peer list. That
+        // entry lasts only until the master changes its role or address.
         NodeStatus.Timing latest = NodeStatus.Timing.NONE;
         for (List<RespReply> row : map.has("peers") ? map.rows("peers") : List.<List<RespReply>>of()) {
             if (row.size() > PEER_EPOCH

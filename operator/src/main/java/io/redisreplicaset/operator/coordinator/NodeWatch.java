@@ -26,8 +26,8 @@ final class NodeWatch implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofMillis(50);
     private static final Duration LONGEST_RETRY = Duration.ofMillis(500);
 
-    /// A data node pushes at least once a second. A watch only reads, so TCP would never notice a half-open
-    /// connection.
+    /// Reconnect after this long without a push; a data node sends one at least every second. This connection only
+    /// reads, so TCP would never detect that it is half-open.
     private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
@@ -62,7 +62,7 @@ final class NodeWatch implements AutoCloseable {
                 // The status poll below detects whether the node is down.
             } catch (RuntimeException fault) {
                 // Keep the thread alive, or a healthy node's status would stay unknown forever.
-                LOG.error("{} failed, and begins anew", Thread.currentThread().getName(), fault);
+                LOG.error("{} failed; reconnecting", Thread.currentThread().getName(), fault);
             }
             link.pollStatus();
             backOff(retry);

@@ -20,6 +20,6 @@ public interface ProfileStore {
     }
 
     default void publish() {
-        throw new IllegalStateException("applications need no password here");
+        throw new IllegalStateException("this store does not publish a password");
     }
 }

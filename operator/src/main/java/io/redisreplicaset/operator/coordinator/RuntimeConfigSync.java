@@ -48,7 +48,7 @@ public final class RuntimeConfigSync {
 
     private Instant retryAt = Instant.MIN;
     private String lastEmitted = "";
-    private Idle rest = new Idle(Idle.PENDING, "The nodes were not asked yet", Optional.empty());
+    private Idle rest = new Idle(Idle.PENDING, "The data nodes have not been polled yet", Optional.empty());
 
     private record Confirmed(String runId, long serial) {}
 
@@ -114,7 +114,7 @@ public final class RuntimeConfigSync {
                 }
             }
         } while (clock.instant().isBefore(end));
-        return new Idle(Idle.PENDING, "A change is on its way to the nodes", Optional.of(end));
+        return new Idle(Idle.PENDING, "A change is being applied to the data nodes", Optional.of(end));
     }
 
     private Idle withFailures(Idle reached) {
@@ -134,7 +134,7 @@ public final class RuntimeConfigSync {
                     .filter(status -> !status.activity().isOccupied())
                     .isPresent();
             if (isNew && !failures.containsKey(node.name())) {
-                // A restarted node may accept a rejected change, because of a newer release or more memory.
+                // Retry rejected config changes: a restarted node may have a newer release or more memory.
                 refusals.clear();
                 recordReply(view, node.name(), call(view, node.name(), _ -> List.of("REPLICASET", "PROFILE")));
             }

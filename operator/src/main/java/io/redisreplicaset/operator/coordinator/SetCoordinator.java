@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /// Only one thread at a time may call [#reconcile]; the other methods are thread-safe. A standby calls [#observe]
 /// instead. State kept between calls is only an optimization, and is not needed for safety.
 public final class SetCoordinator implements AutoCloseable {
-    /// Waits up to this long happen inside the loop, instead of requeuing the reconcile.
+    /// The longest wait that the failover loop sleeps through itself. For a longer one it requeues the reconcile.
     private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
     /// The maximum time in the loop before returning to the caller for its other work. Longer than any failover
@@ -134,7 +134,8 @@ public final class SetCoordinator implements AutoCloseable {
             stepping.unlock();
             isReconciling = false;
         }
-        // Not in the finally block: a wakeup after an exception would cut the caller's backoff short.
+        // Request another reconcile if a change arrived meanwhile. Not after an exception, where it would cut the
+        // caller's backoff short.
         if (wakeup.isPending()) {
             wake.run();
         }
@@ -202,8 +203,8 @@ public final class SetCoordinator implements AutoCloseable {
         return FailoverMachine.step(view, memory.withMasterSign(links.masterSign()));
     }
 
-    /// Computes a step without executing it. If the step would end an attempt, its new in-memory state is discarded,
-    /// because that state already counts the attempt's outcome.
+    /// Computes the next failover step without executing it. If the step would end an election, its in-memory state
+    /// is discarded, because that state assumes an outcome that has not happened.
     private FailoverStep dryRun(ClusterView view) {
         FailoverStep step = decide(view);
         if (view.record().attempt().isEmpty() || !Urgency.hasWork(step)) {
@@ -239,7 +240,8 @@ public final class SetCoordinator implements AutoCloseable {
             Instant nextReconcile = next.orElse(now.plus(RESYNC_INTERVAL));
             boolean isBusy = !actions.isIdle() || record.attempt().isPresent();
             boolean isSoon = !nextReconcile.isAfter(now.plus(SHORT_WAIT));
-            // Retries can keep this loop busy until the deadline, and the status must not wait for that.
+            // Leave the loop to publish a new action failure in the status. Retries could otherwise delay that until
+            // the deadline.
             boolean isReportDue =
                     record.attempt().isEmpty() && !reportedFailures.containsAll(actions.failuresOf(step.actions()));
             if (now.isAfter(deadline) || isReportDue || !(isBusy || isSoon || wakeup.isPending())) {
@@ -272,8 +274,8 @@ public final class SetCoordinator implements AutoCloseable {
     }
 
     private ClusterView buildView(Consumer<Action.Emit> emit) {
-        // Read the desired state first. If an update hold ended between the two reads, the rolling update would
-        // otherwise proceed on a stale node list.
+        // Read the desired state before the pod list. Otherwise a rolling update that is unblocked between the two
+        // reads would proceed on a stale list.
         SetIntent intent = runtime.intent();
         var nodes = runtime.nodes();
         links.sync(nodes);
@@ -322,7 +324,7 @@ public final class SetCoordinator implements AutoCloseable {
             }
         }
         events.fresh(said).forEach(runtime::emit);
-        // Save last: the write blocks this thread, while the other actions run in parallel.
+        // Persist the failover state last: that write blocks this thread, while the actions above run in parallel.
         for (Action action : step.actions()) {
             if (action instanceof Action.SaveRecord save) {
                 save(save, step, view.now());
@@ -350,7 +352,7 @@ public final class SetCoordinator implements AutoCloseable {
             save.events().forEach(runtime::emit);
             stopwatch.stored(before, save, step.actions(), decidedAt, clock.instant());
         } else {
-            // Another writer won the compare-and-swap: reload the record and decide again.
+            // Another writer changed the status first: reload the failover state, and decide again in the next step.
             record = runtime.record();
         }
     }

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 /// Mutating methods are called concurrently, may block, and must be idempotent. An exception from one is reported
 /// through [#actionsFailed], and the action is retried.
 public interface SetRuntime {
-    /// The identity that all nodes of the set were started with.
+    /// The replica set's id, which every data node is started with as `--replicaset-id`.
     String setId();
 
     /// The internal password that authorizes the coordinator's commands to data nodes; empty until it is known.
@@ -37,7 +37,7 @@ public interface SetRuntime {
     /// The latest known desired state.
     SetIntent intent();
 
-    /// Reads the persisted failover record, bypassing any cache.
+    /// Reads the persisted failover state (epoch, master, voters), bypassing any cache.
     SetRecord record();
 
     /// The existing data nodes. The list already reflects this runtime's own writes.
@@ -64,7 +64,7 @@ public interface SetRuntime {
 
     /// Routes the master's Service to this node, unless it has already been routed for a later epoch.
     default void routeClients(String node, long epoch) {
-        throw new IllegalStateException("clients follow the labels here");
+        throw new IllegalStateException("this runtime routes clients by role label");
     }
 
     /// Creates a data node, reusing its disk if it has one. Does nothing if the node exists.

@@ -46,6 +46,6 @@ final class SourceReportReader {
                 .filter(each -> each.name().replace('_', '-').equalsIgnoreCase(word))
                 .findFirst()
                 .orElseThrow(
-                        () -> new StatusMap.MissingField(field, "a word that this release knows, got '" + word + "'"));
+                        () -> new StatusMap.MissingField(field, "a value that this release knows, got '" + word + "'"));
     }
 }

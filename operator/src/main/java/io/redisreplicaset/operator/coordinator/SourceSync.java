@@ -76,7 +76,8 @@ public final class SourceSync {
         }
         SourceReport report = master.get().source();
         boolean holdsData = !master.get().history().empty() || SourceStatusReport.wasInUse(before);
-        // A master in a long command would reject the request. The command's end triggers a reconcile.
+        // Send nothing while the master runs a long command, since it would reject the request. A reconcile follows
+        // when that command ends.
         Optional<String> usedUp = view.busyNodes().masterIsOccupied()
                 ? Optional.empty()
                 : execute(new SourcePlanner(desired, report, holdsData).next(), view);

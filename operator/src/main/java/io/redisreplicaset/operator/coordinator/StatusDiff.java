@@ -60,7 +60,8 @@ final class StatusDiff {
                 status.runtimeChanges());
     }
 
-    /// The conditions describe the master's memory, and never quote `used_memory`.
+    /// Returns the memory fields that status conditions depend on: only the master's, and without `used_memory`,
+    /// which changes constantly.
     private static NodeStatus.Memory reportedMemory(NodeStatus status) {
         NodeStatus.Memory memory = status.memory();
         return status.role() == NodeRole.MASTER

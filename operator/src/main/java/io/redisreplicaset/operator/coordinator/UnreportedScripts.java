@@ -17,7 +17,9 @@ final class UnreportedScripts {
 
     private @Nullable Instant busySince;
 
-    /// @param reply to [#PING]
+    /// Updates and returns the node's busy state: a `-BUSY` reply means that a script is running.
+    ///
+    /// @param reply the node's reply to [#PING]
     Activity activity(RespReply reply, Instant now) {
         if (!(reply instanceof RespReply.Failure(String error) && error.startsWith("BUSY"))) {
             busySince = null;

@@ -11,7 +11,7 @@ public enum Urgency {
     /// The master serves and every data node answers.
     NONE,
 
-    /// A data node is unresponsive, the master is not serving, or an epoch change is in progress.
+    /// A data node is unresponsive, the master is not serving, or an election is in progress.
     DEGRADED,
 
     /// The master is dead, an election would succeed, and no coordinator has begun one.

@@ -33,7 +33,9 @@ final class ViewBuilder {
     private record Memory(
             String incarnation, Instant seenSince, Optional<Instant> readySince, Optional<Mastership> mastership) {}
 
-    /// @param incarnation the first process that reported being master of the epoch, and therefore the real one
+    /// Which process of a data node was master in an epoch. Used to detect that the master has restarted.
+    ///
+    /// @param incarnation the id of the first process that reported being master of the epoch
     private record Mastership(long epoch, String incarnation) {}
 
     private final Answers answers;
@@ -77,7 +79,7 @@ final class ViewBuilder {
             case Observation.Known<NodeStatus>(NodeStatus status, Instant at)
             when !record.canBeFollowedBy(status.highestEpoch()) ->
                 new Observation.Unknown<>(
-                        "it speaks of epoch " + status.highestEpoch() + ", which this set can't have reached", at);
+                        "it reports epoch " + status.highestEpoch() + ", which this set can't have reached", at);
             case Observation.Known<NodeStatus> _, Observation.Unknown<NodeStatus> _ -> fact;
         };
     }
@@ -106,7 +108,8 @@ final class ViewBuilder {
                 latest(before.flatMap(Memory::mastership), node.incarnation(), status));
     }
 
-    /// Updates the mastership only for a higher epoch, because the status reply may still be from the previous process.
+    /// Records which process is master, but only when the epoch rises. Just after a restart the cached status may
+    /// come from the old process, and must not be attributed to the new one.
     private static Optional<Mastership> latest(
             Optional<Mastership> before, String incarnation, Observation<NodeStatus> status) {
         long known = before.map(Mastership::epoch).orElse(0L);

@@ -30,7 +30,7 @@ public final class BackupJobs {
     /// Replaces the usual replica set label on backup pods, so that Services and the PDB do not select them.
     public static final String SET_LABEL = RedisReplicaSet.GROUP + "/backup-of";
 
-    /// On a pod: the name of its Job.
+    /// Label on a backup pod with the name of its Job.
     public static final String JOB_LABEL = RedisReplicaSet.GROUP + "/job";
 
     /// The container whose exit is the Job's result. Admission webhooks may add others.
@@ -100,7 +100,7 @@ public final class BackupJobs {
     }
 
     private static BackupStore store(RedisReplicaSetBackup backup) {
-        return Objects.requireNonNull(backup.getStatus().store(), "an attempt has a store");
+        return Objects.requireNonNull(backup.getStatus().store(), "a started backup must have status.store");
     }
 
     private static Job job(

@@ -21,7 +21,7 @@ public final class DefaultResources {
     private static final Quantity CPU_REQUEST = new Quantity("100m");
     private static final long MAXMEMORY_MIB = 256;
 
-    /// The JVM, its heap and its buffers under ordinary load.
+    /// The memory requested on top of the data, for the JVM, its heap and its buffers under ordinary load.
     private static final long OVERHEAD_MIB = 171;
 
     private DefaultResources() {}
@@ -51,7 +51,7 @@ public final class DefaultResources {
         if (defaults == null || !applyTo(spec)) {
             return pod;
         }
-        // The runtime configuration overrides the command line, so a maxmemory in spec.config wins.
+        // Pass the default maxmemory as an argument. A value in spec.config is applied later and overrides it.
         List<String> arguments =
                 defaults.requests().containsKey(MEMORY) ? List.of("--maxmemory", MAXMEMORY_MIB + "mb") : List.of();
         return pod.edit()

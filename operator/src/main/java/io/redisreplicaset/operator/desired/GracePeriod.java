@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// Estimates whether a data node at `maxmemory` can switch over and save within its termination grace period.
 public final class GracePeriod {
-    /// The default of `shutdown-timeout`.
+    /// The time allowed for a terminating master to switch over: the default of `shutdown-timeout`.
     private static final long HANDOVER_SECONDS = 10;
 
     /// The assumed write throughput, typical of a modest network volume.
@@ -31,7 +31,7 @@ public final class GracePeriod {
         long neededSeconds = HANDOVER_SECONDS + dataMib / SAVED_MIB_A_SECOND;
         return neededSeconds <= spec.terminationGracePeriodSeconds()
                 ? Optional.empty()
-                : Optional.of("spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to hand over and save "
+                : Optional.of("spec.terminationGracePeriodSeconds: wanted " + neededSeconds + " to switch over and save "
                         + dataMib + " MiB at " + SAVED_MIB_A_SECOND + " MiB/s, got "
                         + spec.terminationGracePeriodSeconds());
     }

@@ -16,7 +16,7 @@ public final class InternalPasswordFile {
     private static final String PREFIX = "password-in-";
     private static final String NAMESPACE_VARIABLE = "RRS_NODE_NAMESPACE";
 
-    /// The kubelet expands the variable.
+    /// The password file's path in the data node's arguments. The kubelet replaces `$(...)` with the pod's namespace.
     static final String PATH = NodeArguments.SET_PASSWORD_DIRECTORY + "/" + PREFIX + "$(" + NAMESPACE_VARIABLE + ")";
 
     private InternalPasswordFile() {}
@@ -39,7 +39,8 @@ public final class InternalPasswordFile {
         return volume;
     }
 
-    /// Whether the pod was created for another namespace. False for a pod of a release without this file name.
+    /// Whether the pod was copied from another namespace, judging by the namespace in its password file's name.
+    /// False for pods of older releases, whose file name has none.
     public static boolean isOfOtherNamespace(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> NodeContainer.SET_PASSWORD_VOLUME.equals(volume.getName()))

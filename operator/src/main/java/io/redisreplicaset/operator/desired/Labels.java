@@ -16,7 +16,7 @@ public final class Labels {
     /// Pod label that is `false` while neither the operator nor another data node can reach the pod.
     public static final String REACHABLE = RedisReplicaSet.GROUP + "/reachable";
 
-    /// On a PVC that its data node no longer uses. The value says why.
+    /// Label on a PVC that was replaced and is no longer used by its data node. The value is the reason.
     public static final String REPLACED = RedisReplicaSet.GROUP + "/replaced";
 
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";

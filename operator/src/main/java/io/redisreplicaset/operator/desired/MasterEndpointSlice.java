@@ -35,7 +35,8 @@ public final class MasterEndpointSlice {
     /// Set to `true` to exclude the slice from Velero backups: a restored slice would point to the original master.
     public static final String NO_BACKUP_LABEL = "velero.io/exclude-from-backup";
 
-    /// Annotation with the highest epoch known when the slice was written.
+    /// Annotation with the highest election epoch known when the slice was written. It stops a stale operator from
+    /// routing clients back to an old master.
     static final String EPOCH = RedisReplicaSet.GROUP + "/epoch";
 
     private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
@@ -79,7 +80,7 @@ public final class MasterEndpointSlice {
                 .build();
     }
 
-    /// The metadata of a slice, without the epoch.
+    /// Builds the EndpointSlice's name, labels and owner reference, without the epoch annotation.
     public static ObjectMetaBuilder metadata(RedisReplicaSet set, String sliceName) {
         String name = set.getMetadata().getName();
         Map<String, String> labels = new LinkedHashMap<>(Labels.ofSet(name));
@@ -108,7 +109,7 @@ public final class MasterEndpointSlice {
                 .build();
     }
 
-    /// Returns the pod's master port. Pods of earlier releases lack it, so they use the regular Redis port.
+    /// Returns the pod's port that proxies to the master (6378), or 6379 for pods of earlier releases, which lack it.
     private static int port(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .flatMap(container -> container.getPorts().stream())

@@ -30,8 +30,8 @@ public final class NodeArguments {
 
     private static final String FULL_SYNC_DELAY = "repl-diskless-sync-delay";
 
-    /// Start a full sync immediately. Redis waits 5 s for more replicas, but here an unsynced replica is a missing
-    /// vote.
+    /// Start a full sync immediately. Redis waits 5 s for more replicas, but here a replica counts towards the
+    /// quorum only once it has synced.
     private static final String NO_DELAY = "0";
 
     private NodeArguments() {}
@@ -94,11 +94,13 @@ public final class NodeArguments {
                 String.valueOf(spec.failover().detectionTimeoutMillis()));
         add(arguments, "replicaset-isolation", spec.isolation().directive());
         add(arguments, "replicaset-isolation-timeout", String.valueOf(spec.isolationTimeoutMillis()));
-        // Omit the default: older data nodes reject the directive, and no rolling update would test it first.
+        // Pass the busy timeout only if it is not the default: older data node images reject the directive, and a
+        // re-created pod would get it without a rolling update to test it.
         if (spec.busyTimeoutMillis() != FailoverSpec.DEFAULT_BUSY_TIMEOUT_MILLIS) {
             add(arguments, "replicaset-busy-timeout", String.valueOf(spec.busyTimeoutMillis()));
         }
-        // The rest of spec.config is in the runtime configuration, which overrides the command line.
+        // Pass only the startup-only directives. The rest of spec.config comes from a mounted file, which overrides the
+        // command line.
         TreeMap<String, String> directives = new TreeMap<>(ConfigKeys.readAtStart(spec.config()));
         directives.put(SNAPSHOT_RULES, layout.keepsData() ? SNAPSHOTS_ON_A_VOLUME : NO_SNAPSHOTS);
         directives.put(FULL_SYNC_DELAY, NO_DELAY);

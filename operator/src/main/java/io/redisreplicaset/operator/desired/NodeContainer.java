@@ -54,7 +54,7 @@ public final class NodeContainer {
                 .withName(NAME)
                 .withImage(image)
                 .withImagePullPolicy(pullPolicy(spec.imagePullPolicy()).word())
-                // The image's entry point is the node's program.
+                // Set only arguments, no command: the image's entry point starts the data node.
                 .withArgs(NodeArguments.arguments(set, ordinal))
                 .addAllToArgs(tls.arguments())
                 .withEnv(environment(spec))

@@ -172,7 +172,9 @@ public final class NodeServices {
                 .build();
     }
 
-    /// @param template the settings of this Service alone
+    /// Builds a client-facing Service on the Redis port.
+    ///
+    /// @param template this Service's overrides of the shared settings in `spec.services`
     private static Service service(
             RedisReplicaSet set,
             String name,

@@ -55,7 +55,7 @@ public final class NodeVolumes {
                 .findFirst();
     }
 
-    /// The pod with its data on this PVC.
+    /// Returns a copy of the pod whose data volume uses the given PVC.
     public static Pod mount(Pod pod, PvcName name) {
         return pod.edit()
                 .editSpec()

@@ -57,7 +57,7 @@ public sealed interface PodResize {
         ResourceRequirements from = resources(actual);
         if (!to.getLimits().keySet().equals(from.getLimits().keySet())
                 || !to.getRequests().keySet().equals(from.getRequests().keySet())) {
-            return Optional.of("a request or a limit is added or taken away");
+            return Optional.of("a request or a limit is added or removed");
         }
         Quantity limit = to.getLimits().get("memory");
         if (limit == null) {
@@ -78,7 +78,7 @@ public sealed interface PodResize {
         return conditions(pod)
                 .filter(condition -> condition.getType().startsWith("PodResize"))
                 .filter(condition -> "Infeasible".equals(condition.getReason()) || hasLasted(condition, now))
-                .map(condition -> "the kubelet says " + Objects.toString(condition.getMessage(), condition.getType()))
+                .map(condition -> "the kubelet reports: " + Objects.toString(condition.getMessage(), condition.getType()))
                 .findFirst();
     }
 

@@ -120,7 +120,7 @@ public final class PodRevision {
         try {
             return SORTED.writeValueAsString(SORTED.treeToValue(SORTED.valueToTree(value), Object.class));
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Kubernetes' types can be written", e);
+            throw new IllegalStateException("cannot serialize a spec field as JSON", e);
         }
     }
 
@@ -128,7 +128,7 @@ public final class PodRevision {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -16,7 +16,8 @@ public final class PvcRequest {
 
     private PvcRequest() {}
 
-    /// The set's UID comes first, so that a PVC of an earlier or a copied set is not mistaken for one of this set.
+    /// Returns the annotation's value: the set's UID, the size and the StorageClass. The UID distinguishes this
+    /// set's PVCs from those of an earlier or copied set.
     public static String of(RedisReplicaSet set) {
         PersistenceSpec spec = set.getSpec().persistence();
         return set.getMetadata().getUid() + " " + (spec.enabled() ? bytes(spec.size()) : 0) + " "
@@ -30,7 +31,8 @@ public final class PvcRequest {
         if (recorded != null) {
             return recorded.startsWith(uid + " ") && !recorded.equals(of(set));
         }
-        // PVCs of earlier releases lack the annotation. Their replacement has it, so a policy cannot cause a loop.
+        // PVCs of earlier releases lack the annotation, so compare their spec. A re-created PVC is annotated, so an
+        // admission policy that mutates the spec cannot cause endless re-creation.
         PersistenceSpec spec = set.getSpec().persistence();
         boolean isAsWanted = spec.enabled()
                 && (spec.storageClassName() == null

@@ -14,7 +14,7 @@ public final class RestartRequest {
 
     private RestartRequest() {}
 
-    /// The value on a set or on a pod; empty if it is missing or blank.
+    /// Returns the restart annotation of a replica set or pod; empty if it is missing or blank.
     public static Optional<String> on(HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(ANNOTATION))

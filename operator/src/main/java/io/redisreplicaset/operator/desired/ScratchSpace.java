@@ -22,7 +22,8 @@ enum ScratchSpace {
 
     private static final String VOLUME = "tmp";
 
-    /// All containers of a pod share `/dev/shm`, so a pod with sidecars needs the emptyDir.
+    /// Chooses where scratch files go. A pod with sidecars needs the emptyDir, because all its containers share
+    /// `/dev/shm` and could read the credentials there.
     static ScratchSpace of(RedisReplicaSetSpec spec) {
         PodOverrides template = spec.podTemplate();
         boolean sharesMemory = template != null

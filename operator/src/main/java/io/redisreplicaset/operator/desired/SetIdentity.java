@@ -21,7 +21,7 @@ public final class SetIdentity {
         return on(set).orElseGet(() -> set.getMetadata().getUid());
     }
 
-    /// The identity that a data node's pod was started with.
+    /// Returns the replica set id in the pod's `--replicaset-id` argument.
     public static Optional<String> runBy(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .filter(container -> NodeContainer.NAME.equals(container.getName()))

@@ -20,7 +20,7 @@ final class TransferContainer {
     private static final String STORE_DIRECTORY = "/store";
     private static final String REPORT = "/dev/termination-log";
 
-    /// Enough heap for one 8 MiB part and the HTTP client's copies of it, regardless of the backup's size.
+    /// Enough heap for one 8 MiB S3 upload part and the HTTP client's copies of it, regardless of the backup's size.
     private static final String HEAP = "-Xmx96m";
 
     private TransferContainer() {}
@@ -74,7 +74,7 @@ final class TransferContainer {
         return Optional.ofNullable(store.s3()).map(S3Spec::serviceAccountName);
     }
 
-    /// The PVC, or the bucket's Secret if it has one.
+    /// Returns the volume needed to access the backup store: its PVC, or the S3 credentials Secret if there is one.
     static Optional<Volume> volume(BackupStore store) {
         S3Spec s3 = store.s3();
         if (s3 == null) {
@@ -83,7 +83,7 @@ final class TransferContainer {
                     .withNewPersistentVolumeClaim(store.claimName(), false)
                     .build());
         }
-        // Optional, so that a missing Secret fails fast with a message instead of leaving the pod pending.
+        // Mark the Secret optional: if it is missing, the container fails with a message instead of staying pending.
         return Optional.ofNullable(s3.secretName())
                 .map(secret -> NodePods.whole(STORE_VOLUME, secret)
                         .edit()

@@ -34,8 +34,8 @@ public final class VolumeSnapshots {
                 .build();
     }
 
-    /// The `dataSource` of the first PVC. The other PVCs start empty, because clones of a disk would share one voter
-    /// id.
+    /// Returns the VolumeSnapshot to restore as the first PVC's `dataSource`. The other PVCs start empty, because
+    /// cloned disks would share the node id that identifies a voter in elections.
     static Optional<TypedLocalObjectReference> source(RedisReplicaSet set) {
         return Optional.ofNullable(set.getSpec().persistence().fromVolumeSnapshot())
                 .filter(_ -> set.restoresVolumeSnapshot())

@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Updates a stale record when a data node reports being master of a later epoch than the recorded master's. This
-/// happens if a coordinator crashed between promoting and recording, or if the record was lost or restored from a
-/// backup.
+/// Updates the set's status when a data node reports being master of a later epoch (election term) than the recorded
+/// master. This happens if the operator crashed between promoting and recording, or if the status was lost or restored
+/// from a backup.
 ///
-/// A promotion may also take effect after another coordinator has closed its attempt. That is reported as a normal
+/// A promotion may also take effect after another operator has aborted its election. That is reported as a normal
 /// failover.
 final class Adoption {
     private final ClusterView view;
@@ -59,7 +59,7 @@ final class Adoption {
             boolean areSettled = status.writes().committedEpoch() >= status.epoch();
             next = areSettled ? next.withVoters(told, Optional.empty()) : LatestMarker.withoutPredecessor(next, told);
         }
-        String words = node.name() + " is master of epoch " + status.epoch() + ", which the set's record did not know";
+        String words = node.name() + " is master of epoch " + status.epoch() + ", which the status had not recorded";
         Optional<Attempt> closed = closedAttempt(next.master().orElseThrow(), memory);
         Action.SaveRecord save = closed.isPresent()
                 ? new FailoverReport(view, closed.get(), memory).save(next)
@@ -68,8 +68,9 @@ final class Adoption {
         return new FailoverStep(List.of(save), memory, Phase.RUNNING, words);
     }
 
-    /// Finds the closed attempt that promoted `master`. If this coordinator never saw it, a different master is assumed
-    /// to be a failover, and the same master a voter change, which is not reported.
+    /// Finds the aborted election that nevertheless promoted `master`, so that it can be reported. If this process
+    /// never saw it, a new master is assumed to mean a failover, and an unchanged master a voter change, which is
+    /// not reported.
     private Optional<Attempt> closedAttempt(MasterRecord master, CoordinatorState memory) {
         if (master.epoch() != view.record().targetedEpoch()) {
             return Optional.empty();
@@ -91,7 +92,7 @@ final class Adoption {
                 from,
                 target,
                 Optional.empty(),
-                "promoted by an attempt that was closed before it ended",
+                "promoted after its failover attempt was aborted",
                 LastFailover.UNKNOWN,
                 view.now()));
     }

@@ -29,15 +29,16 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                     + " data; restore them, or delete the set and its PVCs");
         }
         return beginnings.size() > 1
-                ? Optional.of("nodes hold data of " + beginnings.size() + " beginnings: " + beginnings)
+                ? Optional.of("the data nodes hold " + beginnings.size() + " unrelated data sets, with root epochs " + beginnings)
                 : promisers.stream()
                         .filter(candidate -> beginnings.isEmpty() && hasForgottenAll(candidate.status()))
                         .findFirst()
                         .map(candidate -> candidate.voter().name()
-                                + " holds nothing, and can't prove that it never did: its process was killed");
+                                + " is empty and may have lost data: its process was killed");
     }
 
-    /// Whether a killed node may have lost its data: a promised epoch above the record's shows that the set ran before.
+    /// Whether an empty node may have lost data: it was killed, and it has voted in an epoch that the set's status
+    /// does not know, which proves that the set ran before.
     private boolean hasForgottenAll(NodeStatus status) {
         return !status.intact() && status.promisedEpoch() > view.record().epoch();
     }
@@ -55,7 +56,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
     ElectionResult result() {
         if (lacksTheBackup()) {
             return new ElectionResult.Lacking(
-                    "the first start waits for " + view.intent().name(0) + ", which restores the backup", false);
+                    "bootstrap waits for " + view.intent().name(0) + ", which restores the backup", false);
         }
         return promisers.stream()
                 .min(new CandidateOrder(preferred))
@@ -89,7 +90,7 @@ record BootstrapElection(ClusterView view, Optional<Voter> preferred, List<Candi
                         "holds the data of the VolumeSnapshot",
                         Optional.empty()))
                 .orElseGet(() -> new ElectionResult.Lacking(
-                        "the first start waits for " + needed + " nodes, and among them "
+                        "bootstrap waits for " + needed + " nodes, including "
                                 + view.intent().name(0) + " with the data of the VolumeSnapshot",
                         false));
     }

@@ -50,7 +50,7 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
                             .isPresent());
         }
 
-        /// Predicts the candidate's state after fencing, which kills a script that has not written.
+        /// Predicts the candidate's state after it has voted: the FENCE command kills a script that has not written.
         Candidate onceFenced(ClusterView view) {
             boolean isFreed = status.activity().work() == Activity.Work.KILLABLE_SCRIPT
                     && !view.busyNodes().isOverdue(status);
@@ -62,8 +62,8 @@ final class CandidateOrder implements Comparator<CandidateOrder.Candidate> {
             return status.activity().isOccupied() && status.activity().work() != Activity.Work.COMMAND;
         }
 
-        /// The epoch in which the node's replication history began. An empty node uses the epoch of the current
-        /// attempt.
+        /// The epoch in which the node's data set began from empty; it distinguishes unrelated data sets. For
+        /// an empty node, the epoch of the current election.
         long rootEpoch(SetRecord record) {
             return status.rootEpoch() > 0
                     ? status.rootEpoch()

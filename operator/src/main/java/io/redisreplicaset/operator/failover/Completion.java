@@ -16,9 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Completes an attempt whose target is now master: repoints the replicas, routes clients, and records the master.
-/// These run in parallel, and the planner later repairs anything missed. Labels that do not route clients are also left
-/// to the planner, so that they do not delay writes waiting for a replica. Any coordinator may complete any attempt.
+/// Finishes an election whose winner is now master: repoints the replicas, routes clients, and records the master.
+/// These run in parallel, and the topology planner later repairs anything missed. It also sets the pod labels that do
+/// not route clients, so that they do not delay writes waiting for a replica. Any operator process may finish any
+/// election.
 final class Completion {
     private final ClusterView view;
     private final Attempt attempt;

@@ -44,9 +44,9 @@ public record CoordinatorState(
     /// A master's epoch, and when this coordinator first observed it.
     public record SeenMaster(long epoch, Instant since) {}
 
-    /// An attempt's stage, and when this coordinator first observed it.
+    /// The stage of the election in progress, and when this process first observed that stage.
     ///
-    /// @param targetFarAt when the switchover target last lagged too far to pause writes
+    /// @param targetFarAt when the switchover target last lagged too far behind for the master to pause writes
     public record SeenAttempt(long epoch, FailoverStage stage, Instant since, Optional<Instant> targetFarAt) {}
 
     public static CoordinatorState fresh(String coordinator, Instant now) {
@@ -71,7 +71,7 @@ public record CoordinatorState(
         Optional<SeenAttempt> seen = record.attempt()
                 .map(open -> attempt.filter(known -> known.epoch() == open.epoch() && known.stage() == open.stage())
                         .orElseGet(() -> new SeenAttempt(open.epoch(), open.stage(), now, Optional.empty())));
-        // Each master epoch commits its own marker, so the voter-change timeout restarts with the epoch.
+        // Restart the voter-change timeout in each new epoch, because the master must commit its voter list again.
         long epoch = record.master().map(MasterRecord::epoch).orElse(0L);
         Optional<SeenMaster> waiting = record.unfinished()
                 .map(_ -> unsettled
@@ -91,7 +91,8 @@ public record CoordinatorState(
                 lastBusy);
     }
 
-    /// Returns a copy with the master's latest reply time. It is passed in because polls are more frequent than steps.
+    /// Returns a copy with the time of the master's latest reply. The caller supplies it, because the master is
+    /// polled more often than the state machine runs.
     public CoordinatorState withMasterSign(Optional<MasterSign> sign) {
         return with(outage.with(sign));
     }

@@ -23,18 +23,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Evaluates one election: which nodes to fence, whether their promises form a quorum, and which node wins.
+/// Evaluates one election: which nodes to ask for a vote, whether the votes form a quorum, and which node wins. A vote
+/// is a durable promise to reject earlier epochs, and fences the node: it stops accepting writes.
 ///
-/// It runs twice. Before fencing, a forecast counts every responsive node that can persist a promise, so that no node
-/// is fenced for an election that must fail. After fencing, it counts the actual promises.
+/// It runs twice. A forecast first counts every responsive node that could vote, so that no node is fenced for an
+/// election that must fail. The second run counts the actual votes.
 final class Election {
     private final ClusterView view;
     private final FailoverKind kind;
     private final Optional<Voter> preferred;
     private final Optional<VoterGroup> wantedVoters;
     private final boolean bootstrapWaitOver;
-    /// The voters according to the nodes' own data, used if the record is lost or stale. Present until those voters
-    /// have committed a marker.
+    /// The voter list found in the nodes' own data, used if the set's status is lost or stale. Present until a
+    /// write quorum of those voters has confirmed a new master's epoch.
     private final Optional<LatestMarker> unrecorded;
 
     /// @param preferred the node that wins a tie
@@ -46,7 +47,7 @@ final class Election {
             Optional<Voter> preferred,
             Optional<VoterGroup> wantedVoters,
             boolean bootstrapWaitOver) {
-        // A voter change needs only the recorded master's promise.
+        // Recover the voter list from the nodes' data, except for a voter change, where only the master votes.
         this.unrecorded = kind == FailoverKind.VOTERS ? Optional.empty() : LatestMarker.ofUnknownPredecessor(view);
         this.view = unrecorded
                 .map(marker -> view.with(view.record().withVoters(marker.voters(), Optional.empty())))
@@ -57,7 +58,8 @@ final class Election {
         this.bootstrapWaitOver = bootstrapWaitOver;
     }
 
-    /// Whether the allow-data-loss annotation applies: it is set, and no master has been chosen since its epoch.
+    /// Whether the user's allow-data-loss annotation applies. Its value is an epoch, and it expires once a master
+    /// is chosen in a later one.
     static boolean dataLossIsAllowed(ClusterView view) {
         SetRecord record = view.record();
         return view.intent().allowDataLoss().isPresent()
@@ -65,11 +67,11 @@ final class Election {
                 && view.intent().allowDataLoss().getAsLong() <= record.epoch();
     }
 
-    /// The nodes that are asked to promise the new epoch.
+    /// Returns the data nodes that are asked to vote in this election.
     List<ObservedNode> electorate() {
         List<ObservedNode> nodes = view.observed().nodes();
         if (kind == FailoverKind.VOTERS) {
-            // For a voter change, the promise of a master that has not restarted is enough: fence no other node.
+            // A voter change asks only the master: it holds every committed write unless it has restarted.
             return nodes.stream()
                     .filter(node -> preferred
                             .filter(voter -> voter.name().equals(node.name()))
@@ -87,7 +89,7 @@ final class Election {
                 .toList();
     }
 
-    /// Predicts the result before fencing, assuming that every node able to promise does so.
+    /// Predicts the election result before any vote is requested, assuming that every node able to vote does so.
     ElectionResult forecast() {
         ElectionResult result = evaluate(this::canPromise, true);
         return result instanceof ElectionResult.Lacking(String why, boolean isRisk)
@@ -95,8 +97,8 @@ final class Election {
                 : result;
     }
 
-    /// Returns why a planned change would lack a quorum of promises, so that no node is fenced needlessly. Picks no
-    /// winner, because the target has yet to catch up.
+    /// Returns why a switchover or voter change would lack a quorum of votes, so that no node stops serving in
+    /// vain. Picks no winner, because the intended master has yet to catch up.
     ///
     /// @param isCounted selects the nodes to count
     Optional<String> lackingPromises(Predicate<ObservedNode> isCounted) {
@@ -105,15 +107,15 @@ final class Election {
         return rule(voters).lacking(view.record().groups()).map(lacking -> lacking + unableToPromise());
     }
 
-    /// Returns a message suffix that lists the nodes that respond but cannot promise.
+    /// Returns a message suffix that lists the reachable nodes that cannot vote, due to a long command or a disk error.
     private String unableToPromise() {
         return electorate().stream()
                 .flatMap(node -> view
                         .fresh(node)
                         .filter(status -> !canPromise(status))
                         .map(status -> status.canPromise()
-                                ? "; " + node.name() + " cannot promise before its command ends"
-                                : "; the disk of " + node.name() + " takes no promise: "
+                                ? "; " + node.name() + " cannot vote until its command finishes"
+                                : "; the disk of " + node.name() + " cannot store a vote: "
                                         + status.disk().error())
                         .stream())
                 .collect(Collectors.joining());
@@ -123,7 +125,7 @@ final class Election {
         return status.canPromise() && !view.busyNodes().cannotPromise(status);
     }
 
-    /// Returns the result after fencing, counting the nodes that promised `epoch` to `coordinator`.
+    /// Returns the election result from the votes that nodes have actually granted to `coordinator` for `epoch`.
     ElectionResult result(long epoch, String coordinator) {
         Optional<Long> later = electorate().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -170,7 +172,7 @@ final class Election {
         return kind != FailoverKind.BOOTSTRAP || promisers >= needed
                 ? Optional.empty()
                 : Optional.of(new ElectionResult.Lacking(
-                        "the first start waits for " + needed + " of " + wanted + " nodes, " + promisers + " there",
+                        "bootstrap waits for " + needed + " of " + wanted + " nodes, " + promisers + " available",
                         false));
     }
 
@@ -199,7 +201,7 @@ final class Election {
         if (lacking.isEmpty()
                 && allAreEmpty(voters)
                 && (!allAccountedFor || learnersHoldData() || backupWasNeverCopied())) {
-            lacking = Optional.of("none of those that answer holds any data, and others may");
+            lacking = Optional.of("the reachable voters are empty, and other nodes may hold data");
         }
         if (lacking.isPresent()) {
             return Election.dataLossIsAllowed(view) && kind != FailoverKind.VOTERS
@@ -207,7 +209,7 @@ final class Election {
                     : new ElectionResult.Lacking(lacking.get(), noVoterIsPending(groups) || allDesiredCanPromise());
         }
         return isRecoveryGroup() && !newVotersHoldAll(voters)
-                ? new ElectionResult.Lacking("the new voters do not hold all that the master holds", false)
+                ? new ElectionResult.Lacking("the new voters have not caught up with the master", false)
                 : chooseOrAskPermission(voters, promisers);
     }
 
@@ -235,7 +237,8 @@ final class Election {
         return isEnough && choose(heard) instanceof ElectionResult.Won won ? Optional.of(won) : Optional.empty();
     }
 
-    /// Returns why the promises are not a quorum. More are needed if the record may not list every earlier voter.
+    /// Returns why the votes are not a quorum, or empty if they are. The quorum is larger if the set's status was
+    /// lost or is stale, because earlier voters may then be unknown.
     private Optional<String> lacking(ElectionRule rule) {
         return unrecorded
                 .filter(_ -> !rule.latestMasterPromised())
@@ -258,7 +261,8 @@ final class Election {
         return status.isUnbrokenMasterOf(status.epoch()) && deaf > (all.size() - 1) / 2;
     }
 
-    /// Whether this voter change installs a third group, because neither the old nor the new group can commit.
+    /// Whether this election replaces a stuck membership change. If neither the old nor the new voters of that
+    /// change can reach a write quorum, a third set of voters, the recovery group, replaces both.
     boolean isRecoveryGroup() {
         return kind == FailoverKind.VOTERS
                 && view.record().unfinished().isPresent()
@@ -267,9 +271,8 @@ final class Election {
                         .isPresent();
     }
 
-    /// Whether a write quorum of the third voter group has reached the fenced master's offset. Later elections ignore
-    /// the two earlier groups, so all their committed writes, which that master holds, must be in the new group
-    /// first.
+    /// Whether a write quorum of the voters that replace a stuck membership change has reached the master's final
+    /// offset. Later elections ask only these voters, so they must first hold every committed write.
     private boolean newVotersHoldAll(Map<String, Candidate> promisers) {
         VoterGroup group = wantedVoters.orElseThrow();
         Optional<HistoryPosition> masters =
@@ -292,7 +295,8 @@ final class Election {
                 .filter(view::isGone)
                 .map(Voter::nodeId)
                 .collect(Collectors.toSet());
-        // A node with a history epoch above the last targeted epoch proves that the record is stale.
+        // The latest master's vote alone is a quorum, but only if the status really names the latest master. A node
+        // with data from a later epoch proves that it does not.
         long latest = view.record().targetedEpoch();
         boolean latestMaster = !view.recordIsBehind()
                 && voters.values().stream()
@@ -324,7 +328,8 @@ final class Election {
                 .anyMatch(status -> !view.record().isVoter(status.nodeId()) && status.hasHistory());
     }
 
-    /// Whether waiting cannot help: every voter can promise, has lost its disk, or is past the busy timeout.
+    /// Whether waiting cannot bring more votes: every voter can already vote, has lost its disk, or has exceeded
+    /// the busy timeout in one command.
     private boolean noVoterIsPending(List<VoterGroup> groups) {
         return groups.stream()
                 .flatMap(group -> group.voters().stream())
@@ -335,8 +340,8 @@ final class Election {
                                 .isPresent());
     }
 
-    /// Whether, with a stale record, every desired node can promise. Any voter still missing was then scaled away or
-    /// lost its disk.
+    /// Whether the voter list was recovered from the nodes' data, and every pod in the spec can vote. Waiting is
+    /// then pointless: a missing voter was removed by a scale-down or has lost its disk.
     private boolean allDesiredCanPromise() {
         return unrecorded.isPresent()
                 && view.intent().names().stream()
@@ -349,7 +354,7 @@ final class Election {
                 voters.values().stream().filter(this::isOwnLineage).toList();
         Optional<HistoryPosition> max = own.stream().map(Candidate::position).max(Comparator.naturalOrder());
         if (max.isEmpty()) {
-            return new ElectionResult.Lacking("all who promised hold data of another beginning", true);
+            return new ElectionResult.Lacking("all nodes that voted hold an unrelated data set (different root epoch)", true);
         }
         boolean isAsync = view.durability() == Durability.ASYNC;
         List<Candidate> ranked = own.stream()
@@ -398,8 +403,8 @@ final class Election {
                                 .orElse(view.record().rootEpoch());
     }
 
-    /// Chooses the winner's voters. An unfinished voter change must finish before another starts, so an election picks
-    /// one of its two groups, preferring the new one if it can commit now.
+    /// Chooses the voters that the new master starts with. During an unfinished membership change these must be its
+    /// old or its new voters; the new ones are preferred if they can reach a write quorum now.
     private VoterGroup votersToBe(Candidate winner, Set<String> promised) {
         SetRecord record = view.record();
         if (kind == FailoverKind.VOTERS && wantedVoters.isPresent()) {
@@ -431,10 +436,10 @@ final class Election {
                                         .toList()),
                         winner.rootEpoch(view.record()),
                         VotersBefore.ARE_DISMISSED,
-                        "holds " + winner.position().inWords() + ", the most of those that answer; by allow-data-loss",
+                        "holds " + winner.position().inWords() + ", the most recent among the reachable nodes; by allow-data-loss",
                         Optional.of("allow-data-loss: "
                                 + view.intent().allowDataLoss().orElseThrow())))
-                .orElseGet(() -> new ElectionResult.Lacking("no node answers that may be promoted", false));
+                .orElseGet(() -> new ElectionResult.Lacking("no reachable node can be promoted", false));
     }
 
     private static List<Candidate> inOrder(Collection<Candidate> candidates) {

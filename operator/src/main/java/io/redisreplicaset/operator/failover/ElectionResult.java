@@ -22,15 +22,16 @@ sealed interface ElectionResult {
 
     /// Whether the previous voters still count in elections after the winner is promoted with new voters.
     enum VotersBefore {
-        /// Elections need a quorum of both the old and the new voters, until the new ones have committed their marker.
+        /// Elections need a quorum of both the old and the new voters, until a write quorum of the new ones has
+        /// replicated the membership change.
         ARE_ASKED,
 
         /// The previous voters are ignored: there were none, the new ones hold all their writes, or the user allowed
         /// data loss.
         ARE_DISMISSED,
 
-        /// The previous voters are unknown. Elections need a larger quorum until the new voters have committed their
-        /// marker.
+        /// The previous voters are unknown. Elections need a larger quorum until a write quorum of the new
+        /// voters has replicated the membership change.
         ARE_UNKNOWN
     }
 
@@ -39,6 +40,6 @@ sealed interface ElectionResult {
     /// @param isRisk true if waiting cannot help and proceeding could lose data, so the user must decide
     record Lacking(String why, boolean isRisk) implements ElectionResult {}
 
-    /// A node has promised a later epoch, so this election is void.
+    /// A node has already voted in a later epoch, so this election is void.
     record Superseded(long epoch) implements ElectionResult {}
 }

@@ -49,7 +49,7 @@ record ElectionRule(
         boolean isEnough = have >= needed || (durability == Durability.ASYNC && allAreAccountedFor(group));
         return isEnough
                 ? Optional.empty()
-                : Optional.of(needed + " intact of " + group.size() + " voters are needed, " + have + " there");
+                : Optional.of(needed + " intact of " + group.size() + " voters are needed, " + have + " available");
     }
 
     int needed(VoterGroup group) {
@@ -59,7 +59,7 @@ record ElectionRule(
         };
     }
 
-    /// Whether every voter has either promised or lost its disk, and at least one has promised.
+    /// Whether every voter has either voted or lost its disk, and at least one has voted.
     boolean allAreAccountedFor(VoterGroup group) {
         return group.nodeIds().stream().allMatch(id -> promised.contains(id) || gone.contains(id))
                 && group.nodeIds().stream().anyMatch(promised::contains);

@@ -56,8 +56,8 @@ public final class FailoverMachine {
         return new FailoverStep(actions, step.memory(), step.phase(), step.phaseReason());
     }
 
-    /// Handles an attempt started by another coordinator process, whose promises this one cannot use. Completes it if
-    /// the target is already master. Otherwise waits, then closes it so that a later epoch can start.
+    /// Handles an election started by another operator process, whose votes this process may not use. Finishes it
+    /// if the winner is already master. Otherwise waits, then aborts it so that a new election can start.
     private static FailoverStep foreignAttempt(ClusterView view, Attempt open, CoordinatorState memory) {
         boolean isPromoted = open.stage() == FailoverStage.PROMOTING
                 && open.target()
@@ -68,7 +68,7 @@ public final class FailoverMachine {
             return new Completion(view, open, memory).step();
         }
         Instant waitEnds = memory.attempt().orElseThrow().since().plus(IdleState.foreignAttemptTimeout(view));
-        String doing = "an attempt of " + open.coordinator() + " is open in epoch " + open.epoch();
+        String doing = "an election started by " + open.coordinator() + " is unfinished in epoch " + open.epoch();
         if (waitEnds.isAfter(view.now())) {
             return new FailoverStep(
                     List.of(new Action.WaitUntil(waitEnds, doing)), memory, OpenAttempt.phase(open), doing);
@@ -84,6 +84,6 @@ public final class FailoverMachine {
                 .filter(status -> status.writes().paused())
                 .flatMap(_ -> record.master())
                 .ifPresent(master -> actions.add(new Action.Pause(master.node().name(), 0)));
-        return new FailoverStep(actions, memory, Phase.DEGRADED, doing + " and is closed");
+        return new FailoverStep(actions, memory, Phase.DEGRADED, doing + " and is aborted");
     }
 }

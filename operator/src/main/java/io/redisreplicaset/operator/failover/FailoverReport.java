@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Counts, times and announces an attempt whose target is master. The report is part of the write that records the
-/// new master, so of several coordinators exactly one makes it.
+/// Builds the counter update, duration and Event of a completed change of master. They are part of the compare-and-swap
+/// that records the new master, so exactly one of several operators reports them.
 final class FailoverReport {
     private final ClusterView view;
     private final Attempt attempt;
     private final Voter target;
     private final long totalMillis;
 
-    /// @param view with a record that still names the old master
+    /// @param view the cluster state from before the new master is recorded in the status
     FailoverReport(ClusterView view, Attempt attempt, CoordinatorState memory) {
         this.view = view;
         this.attempt = attempt;
@@ -81,12 +81,12 @@ final class FailoverReport {
                 attempt.replacesMaster()
                         ? event(
                                 Reason.FAILOVER_COMPLETED,
-                                (hasMoved ? "" : " again") + after("the last sign of life of the one before"))
+                                (hasMoved ? "" : " again") + after("the previous master was last seen alive"))
                         : event(Reason.MASTER_ELECTED, ": " + attempt.reason());
             case SWITCHOVER ->
                 hasMoved
                         ? event(Reason.SWITCHOVER_COMPLETED, after("the start"))
-                        : event(Reason.SWITCHOVER_FAILED, " again: it held the most");
+                        : event(Reason.SWITCHOVER_FAILED, " again: it was the most up to date");
             case VOTERS -> List.of();
         };
     }

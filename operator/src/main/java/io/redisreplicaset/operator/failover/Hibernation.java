@@ -21,7 +21,8 @@ import java.util.Optional;
 final class Hibernation {
     private Hibernation() {}
 
-    /// Returns the next hibernation step; no attempt may be open. While hibernation is blocked, reconciles as usual.
+    /// Returns the next step of shutting the set down. Must not be called during an election. While shutdown would
+    /// be unsafe, reconciles as usual.
     static FailoverStep step(ClusterView view, CoordinatorState memory) {
         Optional<ObservedNode> master = view.record()
                 .master()
@@ -37,7 +38,7 @@ final class Hibernation {
         }
         List<Action> actions =
                 new ArrayList<>(master.map(node -> stopMaster(view, node)).orElseGet(() -> stopReplicas(view)));
-        String doing = master.isPresent() ? "the master saves and ends" : "the replicas save and end";
+        String doing = master.isPresent() ? "the master is saving and shutting down" : "the replicas are saving and shutting down";
         actions.add(new Action.WaitUntil(view.now().plus(Deadlines.COMMAND_RETRY), doing));
         return new FailoverStep(actions, memory, Phase.HIBERNATING, doing);
     }
@@ -47,7 +48,7 @@ final class Hibernation {
                 .flatMap(group -> group.voters().stream())
                 .allMatch(voter -> view.intent().wants(voter.name()));
         if (!allVotersReturn) {
-            return Optional.of("voters are being scaled away");
+            return Optional.of("a scale-down is still removing voters");
         }
         if (master.isEmpty() || master.get().deleting()) {
             return Optional.empty();
@@ -58,7 +59,7 @@ final class Hibernation {
         boolean majorityHoldsAll = view.servingMaster().isPresent()
                 && view.record().unfinished().isEmpty()
                 && view.holders(view.record().config()) > view.record().config().size() / 2;
-        return majorityHoldsAll ? failingDisks(view) : Optional.of("it takes a master and a synced majority");
+        return majorityHoldsAll ? failingDisks(view) : Optional.of("it requires a master and a synced majority");
     }
 
     /// Blocks hibernation unless the master and a majority can save. A node exits even if its save fails, and the
@@ -74,7 +75,7 @@ final class Hibernation {
         long saving = view.holders(view.record().config()) - failing.size();
         boolean areEnough =
                 saving > view.record().config().size() / 2 && failing.stream().noneMatch(view.record()::isMaster);
-        return areEnough ? Optional.empty() : Optional.of("the disk fails on " + String.join(", ", failing));
+        return areEnough ? Optional.empty() : Optional.of("the disk is failing on " + String.join(", ", failing));
     }
 
     private static List<Action> stopMaster(ClusterView view, ObservedNode master) {
@@ -87,7 +88,7 @@ final class Hibernation {
                     : List.of(new Action.Peers(master.name(), List.of()));
         }
         return List.of(
-                end(master), Action.emit(Reason.HIBERNATING, "All nodes save and end, " + master.name() + " first"));
+                end(master), Action.emit(Reason.HIBERNATING, "All data nodes save and shut down, " + master.name() + " first"));
     }
 
     private static List<Action> stopReplicas(ClusterView view) {

@@ -34,10 +34,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The idle state, with no epoch change in progress: waits, runs the topology planner, or starts an epoch change.
+/// The failover state machine while no election is in progress: waits, repairs the replication topology, or starts a
+/// failover, switchover or voter change.
 final class IdleState {
-    /// The number of epochs to skip if the record may be stale and a node is unreachable. That node may know later
-    /// epochs, which a master can start on its own, but never this many.
+    /// How far the epoch (election term) jumps if the set's status may be stale and a node is unreachable. That
+    /// node may know later epochs, which must not be reused. A master can start epochs on its own, but never this
+    /// many.
     static final long SKIPPED_EPOCHS = 1_000;
 
     private final ClusterView view;
@@ -83,7 +85,7 @@ final class IdleState {
                     view.now().plus(view.intent().detectionTimeout().dividedBy(4)), "watching a suspected master"));
             return isWaking
                     ? new FailoverStep(actions, memory, Phase.CREATING, Attempt.WAKING)
-                    : new FailoverStep(actions, memory, Phase.DEGRADED, "the master is suspected");
+                    : new FailoverStep(actions, memory, Phase.DEGRADED, "the master is suspected to be down");
         }
         Optional<FailoverStep> settled = finishVoterChange().or(this::recordDurability);
         if (settled.isPresent()) {
@@ -111,7 +113,7 @@ final class IdleState {
             actions.addAll(BusyRestart.plan(view));
         }
         if (possible.isEmpty() && plan.wish().isPresent() && !isCareful) {
-            // Continue the rolling update: it may fix the node that the epoch change is waiting for.
+            // Continue the rolling update: it may fix the node that blocks the requested switchover or voter change.
             actions.addAll(TopologyPlanner.update(view, master).actions());
         }
         requests.stream()
@@ -126,9 +128,9 @@ final class IdleState {
         return possible.isPresent() || requests.isEmpty() ? step : step.butWaiting(waitMessage(requests.getFirst()));
     }
 
-    /// Returns a fallback epoch change. A non-urgent switchover may wait for minutes, so a voter change may overtake
-    /// it. If the plan requests nothing and a failover skipped the preferred replica, requests a switchover to that
-    /// replica.
+    /// Returns a change to try if the planner has none that can start. While a non-urgent switchover waits,
+    /// possibly for minutes, that is a pending voter change. If nothing is planned and a failover passed over the
+    /// preferred replica, it is a switchover to that replica.
     private Optional<EpochChangeRequest> fallbackRequest(Plan plan) {
         if (plan.wish().isPresent()) {
             boolean mayWait =
@@ -146,7 +148,7 @@ final class IdleState {
                 .flatMap(attempt -> PreferredMaster.afterFailover(view, attempt.from()));
     }
 
-    /// Records the master's actual durability mode, which may differ in a record written by an earlier release.
+    /// Saves the master's actual durability mode in the status, where an earlier release may have written another one.
     private Optional<FailoverStep> recordDurability() {
         return view.servingMaster()
                 .filter(master -> master.epoch() == record.targetedEpoch())
@@ -160,7 +162,8 @@ final class IdleState {
         return "the " + kindOf(request).words() + " waits: " + obstacle(request).orElseThrow();
     }
 
-    /// Finishes a voter change once its marker is committed. From then on, only the marker's voters count in elections.
+    /// Finishes a membership change once a write quorum has replicated the master's voter list. From then on, only
+    /// the voters in that list count in elections.
     private Optional<FailoverStep> finishVoterChange() {
         NodeStatus master = view.servingMaster().orElseThrow();
         if (record.unfinished().isEmpty() || master.writes().committedEpoch() < master.epoch()) {
@@ -178,15 +181,15 @@ final class IdleState {
         VoterGroup settled = isTheNewOne ? unfinished : record.config();
         Emit event = Action.emit(
                 Reason.VOTERS_CHANGED,
-                settled.size() + " voters, " + settled.writeQuorum() + " commit a write: "
+                settled.size() + " voters, write quorum " + settled.writeQuorum() + ": "
                         + String.join(
                                 ", ", settled.voters().stream().map(Voter::name).toList()));
-        return Optional.of(save(record.withVoters(settled, Optional.empty()), List.of(event), "voters are settled"));
+        return Optional.of(save(record.withVoters(settled, Optional.empty()), List.of(event), "the change of voters is committed"));
     }
 
-    /// Recovers from a voter change that cannot commit because too many voters are down. Switches to the other voter
-    /// group in a later epoch, if that group can commit. If both have lost disks, tries a third group, under the
-    /// conditions in [Election].
+    /// Recovers from a membership change that cannot reach its write quorum because voters are down. Switches
+    /// between the old and the new voters, if the other group can reach one. If both groups have lost disks,
+    /// proposes a replacement group, under the conditions in [Election].
     private Optional<EpochChangeRequest> stuckVoters() {
         boolean isStuck = memory.unfinishedSince()
                 .filter(since -> !since.plus(Deadlines.VOTER_COMMIT_TIMEOUT).isAfter(view.now()))
@@ -210,8 +213,8 @@ final class IdleState {
                 : TopologyPlanner.fallbackVotersFor(told, view);
     }
 
-    /// Returns why the epoch change could not complete now. Starting it anyway could fence the master with no
-    /// successor.
+    /// Returns why the requested switchover or voter change could not complete now. Starting it anyway could stop
+    /// the master's writes with no successor.
     private Optional<String> obstacle(EpochChangeRequest request) {
         Optional<Voter> master = record.master().map(MasterRecord::node);
         if (view.busyNodes().masterIsOccupied()) {
@@ -232,9 +235,9 @@ final class IdleState {
         };
     }
 
-    /// Chooses the kind of attempt. A voter change needs only the master's promise, unless a later epoch has a target:
-    /// that target may have been promoted, which only the other voters know. A full election is then held, which
-    /// the current master wins if it is the most up to date.
+    /// Chooses the kind of election for a request. A voter change normally needs only the master's vote. If a later
+    /// election has already chosen a winner, only the other voters know whether it was promoted, so a full election
+    /// is held. The current master wins that if it is the most up to date.
     private FailoverKind kindOf(EpochChangeRequest request) {
         boolean isLatest = record.master().orElseThrow().epoch() == record.targetedEpoch() && !view.recordIsBehind();
         return switch (request) {
@@ -312,8 +315,8 @@ final class IdleState {
                                 instanceof ElectionResult.Lacking);
     }
 
-    /// Unfences a master that failed to persist its promise in an aborted attempt. This is safe because no node has
-    /// promised a later epoch, and no later epoch has a target.
+    /// Resumes writes on a master that stopped them for an aborted election, but could not write its vote to disk.
+    /// This is safe because no node has voted in a later epoch, and no successor was chosen.
     private List<Action> unfenceMaster() {
         return record.master().stream()
                 .filter(master -> master.epoch() == record.targetedEpoch())
@@ -366,7 +369,7 @@ final class IdleState {
             case ElectionResult.Superseded _ -> throw new IllegalStateException("a forecast cannot be superseded");
             case ElectionResult.Won won ->
                 memory.isBackingOff(view.now())
-                        ? backingOff("the first start")
+                        ? backingOff("bootstrap")
                         : begin(
                                 new Draft(
                                         FailoverKind.BOOTSTRAP,
@@ -374,7 +377,7 @@ final class IdleState {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.empty(),
-                                        (won.dataLoss().isPresent() ? "a new beginning: " : "first start: ")
+                                        (won.dataLoss().isPresent() ? "bootstrap after data loss: " : "bootstrap: ")
                                                 + won.target().name() + " " + won.how(),
                                         0),
                                 List.of());
@@ -398,8 +401,7 @@ final class IdleState {
         if (isRisk) {
             events.add(Action.emit(
                     Reason.DATA_LOSS_RISK,
-                    why + ". To go on with what the answering nodes hold: annotation"
-                            + " redisreplicaset.io/allow-data-loss=" + record.epoch()));
+                    why + ". To accept data loss and continue with the reachable nodes, set the annotation " + "redisreplicaset.io/allow-data-loss=" + record.epoch()));
         }
         return unsettled(Phase.BLOCKED, why, view.now().plus(Deadlines.COMMAND_RETRY), events);
     }
@@ -421,7 +423,7 @@ final class IdleState {
 
     // ------------------------------------------------------------------ reservation
 
-    /// An attempt without its epoch, coordinator and time.
+    /// The parameters of an election that is about to start. `begin` adds the epoch, operator id and start time.
     private record Draft(
             FailoverKind kind,
             FailoverStage stage,
@@ -431,7 +433,8 @@ final class IdleState {
             String reason,
             long detectMillis) {}
 
-    /// Starts an attempt by reserving an epoch above all known ones. No other action runs until that is persisted.
+    /// Starts an election by reserving, in the set's status, an epoch above all known ones. No other action runs
+    /// until that write succeeds.
     private FailoverStep begin(Draft draft, List<Emit> events) {
         long highest = view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -440,7 +443,8 @@ final class IdleState {
                 .orElse(0);
         long leftOut = LatestMarker.mayHaveUnknownEpochs(view) ? SKIPPED_EPOCHS : 0;
         long next = Math.max(record.epoch(), highest) + leftOut + 1;
-        // An allow-data-loss annotation for a future epoch is left over from an earlier replica set: skip that epoch.
+        // Skip an epoch that the allow-data-loss annotation already names. Such an annotation is left over from an
+        // earlier replica set, and must not approve data loss in this one.
         boolean isAllowedTooEarly = view.intent().allowDataLoss().equals(OptionalLong.of(next));
         Attempt attempt = new Attempt(
                 isAllowedTooEarly ? next + 1 : next,

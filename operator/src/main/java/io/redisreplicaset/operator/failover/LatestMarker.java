@@ -10,11 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// The voters named by the newest epoch marker in any node's data. Used if the record lacks that epoch, because the
-/// replica set was re-created on retained PVCs, or its status was lost or restored from a backup.
+/// The newest voter list in any node's data. Each master writes that list into the replication stream as a "marker"
+/// when its epoch begins. Used if the status lacks that epoch, because the replica set was re-created on retained PVCs,
+/// or its status was lost or restored from a backup.
 ///
 /// @param voters the voters; those that have not answered yet have only a disk id
-/// @param rootEpoch the epoch in which that replication history began
+/// @param rootEpoch the epoch in which this data set began from empty
 record LatestMarker(VoterGroup voters, long rootEpoch) {
     static Optional<LatestMarker> unknownTo(ClusterView view) {
         SetRecord record = view.record();
@@ -34,19 +35,20 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
                         marker.rootEpoch()));
     }
 
-    /// Records an uncommitted voter group whose predecessor is unknown, by storing it as both the old and the new
-    /// group.
+    /// Records an unfinished membership change whose previous voters are unknown. This is encoded by storing
+    /// `voters` as both the old and the new group.
     static SetRecord withoutPredecessor(SetRecord known, VoterGroup voters) {
         return known.withVoters(voters, Optional.of(voters));
     }
 
-    /// Returns the latest voters if the record does not know the voter group before them; otherwise empty.
+    /// Returns the latest voter list if the set's status does not know which voters preceded it; otherwise empty.
     static Optional<LatestMarker> ofUnknownPredecessor(ClusterView view) {
         return unknownTo(view).or(() -> withoutPredecessor(view.record()));
     }
 
-    /// Detects a record with equal old and new voter groups, which means that the previous voters are unknown and may
-    /// have committed writes that some current voters lack. The root epoch has no previous voters.
+    /// Returns the recorded voters if the old and new groups are equal. That encodes unknown previous voters, which
+    /// may have committed writes that some current voters lack. Empty in a set's first epoch, which has no previous
+    /// voters.
     private static Optional<LatestMarker> withoutPredecessor(SetRecord known) {
         boolean isFirst = known.rootEpoch() == known.targetedEpoch();
         return known.unfinished()
@@ -54,7 +56,7 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
                 .map(group -> new LatestMarker(group, known.rootEpoch()));
     }
 
-    /// Whether an unreachable node may know epochs that the record and all responsive nodes do not.
+    /// Whether an unreachable node may have seen elections that neither the set's status nor any reachable node knows.
     static boolean mayHaveUnknownEpochs(ClusterView view) {
         Optional<LatestMarker> unrecorded = unknownTo(view);
         boolean recordKnows = unrecorded.isEmpty() && !view.record().groups().isEmpty() && !view.recordIsBehind();
@@ -66,23 +68,24 @@ record LatestMarker(VoterGroup voters, long rootEpoch) {
         return !recordKnows && !allAnswer;
     }
 
-    /// Returns why these intact voters are too few for an election, or empty if they suffice.
+    /// Returns why the votes are too few for an election, or empty if they suffice. Only intact voters count: those
+    /// that provably hold every write that they acknowledged.
     Optional<String> lacking(Set<String> promisedIntact, SetIntent intent) {
         int needed = promisesNeeded(intent);
         long have = voters.nodeIds().stream().filter(promisedIntact::contains).count();
         String fewer = intent.replicas() < voters.size()
-                ? "; the data is that of " + voters.size() + " nodes: with replicas: " + voters.size()
-                        + " all of them are asked"
+                ? "; the data comes from a set of " + voters.size() + " nodes: set replicas: " + voters.size()
+                        + " so that all of them can vote"
                 : "";
         return have >= needed
                 ? Optional.empty()
                 : Optional.of(
-                        needed + " intact of " + voters.size() + " voters are needed, " + have + " there" + fewer);
+                        needed + " intact of " + voters.size() + " voters are needed, " + have + " available" + fewer);
     }
 
-    /// The number of intact voters that must promise. The voter change before this marker may be uncommitted, and there
-    /// may be a later one that no responsive node knows. Voters change one at a time, so the quorum must overlap
-    /// every write quorum of a group with one voter more or fewer.
+    /// The number of votes needed when the voter list was recovered from the nodes' data. That list may be
+    /// uncommitted, or superseded by one that no reachable node knows. Voters change one at a time, so the quorum
+    /// must overlap every write quorum of a group with one voter more or fewer.
     private int promisesNeeded(SetIntent intent) {
         int size = voters.size();
         int needed = IntStream.of(size - 1, size + 1)

@@ -111,7 +111,8 @@ final class MasterHealth {
                     .orElse(OptionalLong.empty());
             if (down.isPresent()) {
                 downMillis.add(down.getAsLong());
-                // A voter may still get heartbeats from a master that it cannot replicate from.
+                // Use the longer of heartbeat silence and link downtime: a voter may still get heartbeats from a master
+                // that it cannot replicate from.
                 MasterSilence.seenBy(view, view.observed().disk(voter).orElseThrow())
                         .ifPresent(millis -> silences.add(Math.max(millis, down.getAsLong())));
             }
@@ -135,7 +136,7 @@ final class MasterHealth {
         };
         List<String> witnesses = new ArrayList<>();
         if (!downMillis.isEmpty()) {
-            witnesses.add(downMillis.size() + " of " + others + " other voters do not hear it");
+            witnesses.add(downMillis.size() + " of " + others + " other voters cannot reach it");
         }
         readiness.ifPresent(witnesses::add);
         if (probeFails) {
@@ -151,11 +152,11 @@ final class MasterHealth {
     private Optional<String> deniesMastership(NodeStatus status) {
         String name = master.node().name();
         if (!status.nodeId().equals(master.node().nodeId())) {
-            return Optional.of(name + " came back on another disk");
+            return Optional.of(name + " restarted with a different disk");
         }
         return status.isMasterOf(master.epoch())
                 ? Optional.empty()
-                : Optional.of(name + " says that it is " + status.role().word() + " and not master of epoch "
+                : Optional.of(name + " reports that it is " + status.role().word() + " and not master of epoch "
                         + master.epoch());
     }
 
@@ -172,7 +173,7 @@ final class MasterHealth {
             return Optional.of("it is being deleted");
         }
         if (seen.restarted()) {
-            return Optional.of("its process is another one");
+            return Optional.of("its process has restarted");
         }
         return seen.isReady() || (masterWasBusy() && !probeFails) ? Optional.empty() : Optional.of("it is not ready");
     }

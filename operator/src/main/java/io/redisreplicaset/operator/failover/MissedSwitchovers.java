@@ -50,7 +50,7 @@ public record MissedSwitchovers(Map<String, Miss> byTarget) {
             return Optional.empty();
         }
         boolean isPressing = switchover.target().isPresent() || SwitchoverTargets.isUrgent(view);
-        // Apply a minimum backoff for any target, so that the paused writes can run first.
+        // Wait briefly even before trying another replica, so that writes paused by the failed switchover can run.
         Instant breather = last().getValue().at().plus(Deadlines.BACKOFF);
         Instant due = of(targetOf(switchover, view))
                 .map(miss -> miss.at().plus(waitAfter(miss, isPressing)))
@@ -61,7 +61,7 @@ public record MissedSwitchovers(Map<String, Miss> byTarget) {
 
     /// The status message that explains the switchover backoff.
     String message() {
-        return last().getKey() + " did not catch up the last time";
+        return last().getKey() + " did not catch up in the last switchover";
     }
 
     private Map.Entry<String, Miss> last() {

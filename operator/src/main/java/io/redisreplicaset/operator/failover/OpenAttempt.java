@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides the next step of an epoch change that this coordinator started.
+/// Decides the next step of an election (failover, switchover, bootstrap or voter change) that this process started.
 final class OpenAttempt {
     private final ClusterView view;
     private final SetRecord record;
@@ -48,8 +48,8 @@ final class OpenAttempt {
 
     // ------------------------------------------------------------------ fencing
 
-    /// Whether fencing has begun: a node has promised this epoch, or the master is fenced and still persisting its
-    /// promise. From then on, a switchover does not return to pausing.
+    /// Whether a switchover has reached the voting stage: a node has voted in this epoch, or the master has stopped
+    /// writes and is still persisting its vote. From then on it never returns to the pausing stage.
     private boolean isFencing() {
         boolean isMasterFenced = view.observed()
                 .statusOf(attempt.from().orElseThrow())
@@ -74,7 +74,7 @@ final class OpenAttempt {
         Election election = election();
         ElectionResult result = election.result(attempt.epoch(), memory.coordinator());
         if (result instanceof ElectionResult.Superseded(long epoch)) {
-            return abort("epoch " + epoch + " was promised to somebody else", memory);
+            return abort("epoch " + epoch + " was started by another election", memory);
         }
         List<ObservedNode> missing = election.electorate().stream()
                 .filter(node -> node.status().known().filter(this::hasPromised).isEmpty())
@@ -83,7 +83,7 @@ final class OpenAttempt {
         if (result instanceof ElectionResult.Won won && (isComplete || isOver())) {
             return writeTarget(won);
         }
-        // A voter change asks only for the master's promise. If that was not enough, waiting cannot help.
+        // Abort a voter change at once if the master's vote was not enough, because no other node is asked.
         boolean isHopeless = attempt.kind() == FailoverKind.VOTERS && missing.isEmpty() && !election.isRecoveryGroup();
         if (isOver() || isHopeless) {
             String why = result instanceof ElectionResult.Lacking(String lacking, boolean _) ? lacking : "no answer";
@@ -101,18 +101,18 @@ final class OpenAttempt {
                 .filter(this::mayBeAsked)
                 .forEach(node -> actions.add(new Action.Fence(node.name(), attempt.epoch())));
         if (missing.isEmpty() && election.isRecoveryGroup()) {
-            // All promises are in. Poll the new voters until they catch up with the fenced master.
+            // All votes are in. Poll the new voters until they reach the offset at which the master stopped writes.
             votersToBe().forEach(voter -> actions.add(new Action.PollStatus(voter.name())));
-            return waitingShortly(actions, "waiting for the new voters to hold everything");
+            return waitingShortly(actions, "waiting for the new voters to catch up");
         }
         String doing = missing.isEmpty() && result instanceof ElectionResult.Lacking(String lacking, boolean _)
                 ? lacking
-                : "gathering promises of epoch " + attempt.epoch();
+                : "collecting votes for epoch " + attempt.epoch();
         return waiting(actions, doing);
     }
 
-    /// Returns the master if a quorum may depend on its promise, so that it is fenced first. If it then fails to
-    /// persist the promise, it can resume serving, because no other node has promised yet.
+    /// Returns the master if the quorum may depend on its vote, so that it is asked before the others. If it then
+    /// fails to persist its vote, it can resume serving, because no other node has voted yet.
     private Optional<ObservedNode> nodeToFenceFirst(Election election, List<ObservedNode> missing) {
         return attempt.from()
                 .flatMap(master -> missing.stream()
@@ -125,8 +125,8 @@ final class OpenAttempt {
                         .isPresent());
     }
 
-    /// Whether to count on this node. A planned change needs a reply since the attempt began; a failover cannot wait,
-    /// and trusts the last status.
+    /// Whether this node can be expected to vote. A switchover or voter change requires a reply since the election
+    /// began; a failover cannot wait, and trusts the last status.
     private boolean isSurelyThere(ObservedNode node) {
         boolean hasAnsweredSince = node.status() instanceof Observation.Known<NodeStatus>(NodeStatus _, Instant at)
                 && !at.isBefore(attempt.startedAt());
@@ -144,16 +144,16 @@ final class OpenAttempt {
             if (mayBeAsked(master)) {
                 actions.add(new Action.Fence(master.name(), attempt.epoch()));
             }
-            return waiting(actions, "gathering promises of epoch " + attempt.epoch());
+            return waiting(actions, "collecting votes for epoch " + attempt.epoch());
         }
         List<Action> questions = election.electorate().stream()
                 .filter(node -> !node.equals(master) && view.fresh(node).isPresent() && !isSurelyThere(node))
                 .<Action>map(node -> new Action.PollStatus(node.name()))
                 .toList();
         if (!questions.isEmpty()) {
-            return waitingShortly(questions, "asking who can promise in the place of " + master.name());
+            return waitingShortly(questions, "checking for a quorum without " + master.name());
         }
-        String why = election.lackingPromises(node -> !node.equals(master)).orElse("too few others answer");
+        String why = election.lackingPromises(node -> !node.equals(master)).orElse("too few other voters are reachable");
         return abort(why, memory.afterFailure(view.now())).with(List.of(new Action.Pause(master.name(), 0)));
     }
 
@@ -173,7 +173,8 @@ final class OpenAttempt {
                 .toList();
     }
 
-    /// Whether to wait for this node's promise: it replied recently, is not blocked, and has not rejected FENCE.
+    /// Whether to wait for this node's vote: it replied recently, is not stuck in a command, and has not rejected
+    /// the vote request (FENCE).
     private boolean willAnswer(ObservedNode node) {
         return view.fresh(node)
                         .filter(status -> !view.busyNodes().cannotPromise(status))
@@ -196,12 +197,12 @@ final class OpenAttempt {
         if (won.dataLoss().isPresent()) {
             String how = won.dataLoss().get();
             next = next.withLastDataLoss(new DataLoss(attempt.epoch(), how, view.now()));
-            events.add(Action.emit(Reason.DATA_LOST, "The set goes on without data that it had: " + how));
+            events.add(Action.emit(Reason.DATA_LOST, "The set continues after losing data: " + how));
         }
         if (won.dataLoss().isEmpty() && reliesOnDiskData()) {
-            String how = "all of its nodes had been killed, and it goes on from what their disks hold";
+            String how = "all data nodes were killed, and the set continues with the data on their disks";
             next = next.withLastDataLoss(new DataLoss(attempt.epoch(), how, view.now()));
-            events.add(Action.emit(Reason.DATA_LOST, "Writes that were not on disk are gone: " + how));
+            events.add(Action.emit(Reason.DATA_LOST, "Writes that were not on disk are lost: " + how));
         }
         if (attempt.kind() != FailoverKind.VOTERS) {
             events.add(Action.emit(
@@ -212,11 +213,12 @@ final class OpenAttempt {
         return save(next, events, memory, "promoting " + won.target().name());
     }
 
-    /// Returns the record that authorizes the winner's promotion, with the voter groups that later elections must
-    /// consult.
+    /// Returns the failover state to persist before promotion: the winner, and the voter groups that later
+    /// elections must ask.
     private SetRecord targeted(ElectionResult.Won won) {
         VoterGroup votersToBe = won.votersToBe();
-        // From here on the target may acknowledge writes, even if it is never recorded as master.
+        // Persist the winner's quorum durability mode now, so that later elections honor it: the winner may acknowledge
+        // writes even if it is never recorded as master.
         Optional<Durability> quorumMode = view.observed()
                 .statusOf(won.target())
                 .flatMap(NodeStatus::durability)
@@ -231,8 +233,8 @@ final class OpenAttempt {
         };
     }
 
-    /// Whether the failover relies on data reloaded from disk, because no promising voter can prove that it holds all
-    /// acknowledged writes. Only Async mode proceeds automatically in this case.
+    /// Whether the failover relies on data reloaded from disk, because no node that voted can prove that it holds
+    /// all acknowledged writes. Only Async mode proceeds automatically in this case.
     private boolean reliesOnDiskData() {
         List<NodeStatus> promisers = view.observed().nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -258,7 +260,7 @@ final class OpenAttempt {
         if (obstacle.isPresent()) {
             return abort(obstacle.get(), memory.afterFailure(view.now()));
         }
-        // Route clients before the promotion: kube-proxy needs time, and early clients wait at the target.
+        // Route the Service to the winner before promoting it: kube-proxy needs time, and early clients wait there.
         List<Action> actions = new ArrayList<>(TopologyPlanner.routeTo(view, target.name()));
         if (node.filter(seen -> mayBeAsked(seen) && !view.wasRefusedLately(seen, "PROMOTE"))
                 .isPresent()) {
@@ -278,7 +280,7 @@ final class OpenAttempt {
         if (status.filter(view.busyNodes()::isBusy).isPresent()) {
             return status.flatMap(view.busyNodes()::describe).map(what -> target.name() + " " + what);
         }
-        // Do not abort on a BUSY reply: a short script will finish, and the promise stays valid.
+        // Do not abort if PROMOTE got a BUSY reply: a short script will finish, and the node's vote stays valid.
         boolean isBriefly = node.flatMap(ObservedNode::refusal)
                 .filter(RejectedCommand::isBusy)
                 .isPresent();
@@ -289,7 +291,7 @@ final class OpenAttempt {
                     + node.flatMap(ObservedNode::refusal).orElseThrow().error());
         }
         if (view.isGone(target)) {
-            return Optional.of(target.name() + " came back on another disk");
+            return Optional.of(target.name() + " restarted with a different disk");
         }
         return isOver() ? Optional.of(target.name() + " did not become master in time") : Optional.empty();
     }
@@ -300,19 +302,19 @@ final class OpenAttempt {
         return !attempt.startedAt().plus(Deadlines.ATTEMPT).isAfter(view.now());
     }
 
-    /// Aborts the attempt. Promises cannot be revoked, so the next attempt uses a later epoch.
+    /// Aborts the election. Votes cannot be revoked, so the next election uses a later epoch.
     FailoverStep abort(String why, CoordinatorState next) {
         return save(
                 record.withAttempt(Optional.empty()),
                 List.of(abortEvent(attempt, why)),
                 next,
-                "attempt of epoch " + attempt.epoch() + " was given up: " + why);
+                "attempt of epoch " + attempt.epoch() + " was aborted: " + why);
     }
 
     static Emit abortEvent(Attempt attempt, String why) {
         Reason reason = attempt.kind() == FailoverKind.SWITCHOVER ? Reason.SWITCHOVER_FAILED : Reason.FAILOVER_ABORTED;
         return Action.emit(
-                reason, "The " + attempt.kind().words() + " of epoch " + attempt.epoch() + " was given up: " + why);
+                reason, "The " + attempt.kind().words() + " of epoch " + attempt.epoch() + " was aborted: " + why);
     }
 
     private FailoverStep save(SetRecord next, List<Emit> events, CoordinatorState nextMemory, String doing) {

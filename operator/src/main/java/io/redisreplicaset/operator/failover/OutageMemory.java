@@ -29,7 +29,7 @@ public record OutageMemory(Optional<MasterSign> masterSign, long hibernatedEpoch
         return new OutageMemory(masterSign, hibernatedEpoch, open.or(() -> promoting));
     }
 
-    /// The recorded master was stopped by a hibernation, and did not fail.
+    /// Whether the set is resuming from hibernation: its last master was shut down on purpose and did not fail.
     boolean isWaking(SetRecord record) {
         return record.master()
                 .filter(master -> master.epoch() == hibernatedEpoch)

@@ -41,7 +41,7 @@ final class PausingState {
         boolean isFar = master.filter(status -> isWaitedFor(target, status)).isPresent();
         Instant deadline = deadline(isFar && !endpointRoutesTo(target) ? attempt.startedAt() : closeSince);
         if (isLost(open)) {
-            return open.abort("the master does not serve any more", open.memory());
+            return open.abort("the master is no longer serving", open.memory());
         }
         boolean isOccupied = view.busyNodes().masterIsOccupied();
         if (!deadline.isAfter(view.now())) {
@@ -66,7 +66,7 @@ final class PausingState {
             return new OpenAttempt(view, attempt, open.memory().withTargetFarAt(view.now()))
                     .waitingShortly(
                             List.of(new Action.PollStatus(target.name())),
-                            "waiting for " + target.name() + " to come close");
+                            "waiting for " + target.name() + " to reduce its replication lag");
         }
         Optional<Instant> isLed = clientsRoutedAt(target, closeSince);
         if (!master.get().writes().paused()
@@ -77,13 +77,13 @@ final class PausingState {
             // Round up to whole seconds, so that a repeated PAUSE equals the one in flight and is deduplicated.
             long seconds = Math.ceilDiv(Duration.between(view.now(), deadline).toMillis(), 1000);
             return open.waitingShortly(
-                    List.of(new Action.Pause(name, seconds * 1000)), "holding the writes of " + name);
+                    List.of(new Action.Pause(name, seconds * 1000)), "pausing writes on " + name);
         }
         return hasCaughtUp(target, master.get())
                 ? open.fence()
                 : open.waitingShortly(
                         List.of(new Action.PollStatus(name), new Action.PollStatus(target.name())),
-                        "waiting for " + target.name() + " to hold everything");
+                        "waiting for " + target.name() + " to catch up");
     }
 
     private Instant deadline(Instant begin) {
@@ -92,8 +92,8 @@ final class PausingState {
         return end.isBefore(latest) ? end : latest;
     }
 
-    /// Whether the Service already routes to the target. If so, its lag was small once, and it keeps the extended
-    /// deadline.
+    /// Whether the master's Service already routes to the switchover target. If so, the target had nearly caught up
+    /// once, and the timeout counts from then even if it lags again.
     private boolean endpointRoutesTo(Voter target) {
         return view.observed()
                 .endpoint()
@@ -102,7 +102,8 @@ final class PausingState {
     }
 
     private boolean hasCaughtUp(Voter target, NodeStatus master) {
-        // Let replies that await fsync go out before fencing, unless the master's failing disk caused the switchover.
+        // Wait for the master's pending fsync, so that its clients get their replies before it steps down. Do not wait
+        // if its disk is failing.
         boolean awaitsOwnDisk = master.disk().isAwaited() && master.hasHealthyDisk();
         return !awaitsOwnDisk
                 && view.fresh(target)
@@ -138,7 +139,7 @@ final class PausingState {
     /// Routes new connections to the target, which proxies them to the master until it is promoted. Clients that the
     /// switchover disconnects thus find the new master immediately, however slow kube-proxy is.
     private FailoverStep route(OpenAttempt open, Voter target, Instant until) {
-        String doing = "leading new connections to " + target.name();
+        String doing = "routing new connections to " + target.name();
         List<Action> actions = new ArrayList<>(TopologyPlanner.routeTo(view, target.name()));
         if (!actions.isEmpty()) {
             actions.addAll(expecting(target));
@@ -147,7 +148,7 @@ final class PausingState {
         return new FailoverStep(actions, open.memory(), OpenAttempt.phase(attempt), doing);
     }
 
-    /// Makes the other nodes open their connections to the target while kube-proxy catches up.
+    /// Asks the other nodes to connect to the future master in advance, while kube-proxy applies the new endpoint.
     private List<Action> expecting(Voter target) {
         return view.observed().node(target.name()).flatMap(ObservedNode::address).stream()
                 .flatMap(address -> view.observed().nodes().stream()

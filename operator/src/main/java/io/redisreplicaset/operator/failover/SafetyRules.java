@@ -30,12 +30,12 @@ final class SafetyRules {
                 case Action.Fence fence ->
                     require(
                             isOwnAttempt(record.attempt(), coordinator, fence.epoch()),
-                            "only who reserved an epoch asks for promises in it",
+                            "only the coordinator that reserved an epoch asks for promises in it",
                             step);
                 case Action.Promote promote ->
                     require(
                             isWritten(record.attempt(), coordinator, promote),
-                            "only the written target is promoted, by who wrote it, with the written voters",
+                            "only the recorded target is promoted, by the coordinator that recorded it, with " + "the recorded voters",
                             step);
                 case Action.DeleteNode delete -> checkDeparture(view, delete, step);
                 case Action.Follow _,
@@ -66,7 +66,7 @@ final class SafetyRules {
                 "every attempt has an epoch of its own, above all before it",
                 step);
         boolean wasBegun = before.isInitialized();
-        require(!wasBegun || after.isInitialized(), "a set that was begun stays begun", step);
+        require(!wasBegun || after.isInitialized(), "an initialized set stays initialized", step);
     }
 
     private static void checkDeparture(ClusterView view, Action.DeleteNode delete, FailoverStep step) {
@@ -75,12 +75,12 @@ final class SafetyRules {
         boolean isOnlyNode = view.intent().replicas() == 1 && view.intent().persistent();
         require(
                 !view.record().isMaster(delete.node()) || isOnlyNode || goesToSleep,
-                "the master is not deleted while it is one",
+                "the current master is not deleted",
                 step);
         require(view.record().attempt().isEmpty(), "nothing is deleted while an attempt is open", step);
         boolean hasVote = view.record().groups().stream()
                 .anyMatch(group -> group.named(delete.node()).isPresent());
-        require(!hasVote || view.intent().wants(delete.node()), "a node that goes for good has no vote any more", step);
+        require(!hasVote || view.intent().wants(delete.node()), "a permanently removed node is no longer a voter", step);
     }
 
     private static boolean isOwnAttempt(Optional<Attempt> attempt, String coordinator, long epoch) {

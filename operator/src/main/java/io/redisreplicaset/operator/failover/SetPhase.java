@@ -26,7 +26,7 @@ final class SetPhase {
             return new FailoverStep(actions, memory, Phase.UPDATING, count + ", updating to " + updating.get());
         }
         if (hasOthers) {
-            return new FailoverStep(actions, memory, Phase.SCALING, "nodes are leaving");
+            return new FailoverStep(actions, memory, Phase.SCALING, "nodes are being removed");
         }
         if (isGrowing) {
             return new FailoverStep(actions, memory, Phase.SCALING, count);

@@ -45,7 +45,7 @@ public final class PlainReason {
     /// Matches a trailing address such as `: cache-0/10.0.0.1:6379`. It is stripped because the caller names the peer.
     private static final Pattern ADDRESS = Pattern.compile(": [^ ]*/[0-9a-fA-F.:\\[\\]%]+$");
 
-    /// The Kubernetes client wraps the API server's message in the request's URL and a dump of the whole status.
+    /// Extracts the API server's message from a Kubernetes client exception, which adds the URL and a status dump.
     private static final Pattern API_MESSAGE = Pattern.compile(
             "Failure executing: \\w+ at: \\S+ Message: (.*?)\\. Received status: Status\\(", Pattern.DOTALL);
 

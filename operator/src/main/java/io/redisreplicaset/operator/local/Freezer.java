@@ -20,7 +20,7 @@ final class Freezer implements AutoCloseable {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         if (shell.getInputStream().read() < 0) {
-            throw new IOException("process " + pid + " takes no signal");
+            throw new IOException("process " + pid + " could not be suspended with SIGSTOP");
         }
     }
 

@@ -15,15 +15,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `rrs local FILE`.
+/// The `rrs local FILE` subcommand: runs a replica set as local processes, without Kubernetes.
 @Command(
         name = "local",
         mixinStandardHelpOptions = true,
         description = "Run a set on this machine, as child processes on loopback, without a cluster.",
         footer = {
             "",
-            "The nodes end with this command, and their data stays in the folder for the next time.",
-            "A set is changed by saving FILE again: more replicas, another topology."
+            "The nodes stop when this command exits. Their data stays in --dir for the next run.",
+            "To change the running set, for example its replicas or topology, edit and save FILE."
         })
 public final class LocalCommand implements Callable<Integer> {
     private static final int REFUSED = 1;
@@ -31,42 +31,41 @@ public final class LocalCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "A RedisReplicaSet, as for kubectl apply.")
     private Path file = Path.of("");
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "Where data and logs live. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--dir", paramLabel = "DIR", description = "Directory for data and logs. Default: ${DEFAULT-VALUE}")
     private Path folder = Path.of("local-data");
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Leads to the master. Default: ${DEFAULT-VALUE}",
+            description = "Port that routes to the master. Default: ${DEFAULT-VALUE}",
             defaultValue = "7000")
     private int port;
 
     @Option(
             names = "--replica-port",
             paramLabel = "PORT",
-            description = "Leads to the replicas. Default: one above --port")
+            description = "Port that routes to the replicas. Default: --port + 1")
     private @Nullable Integer replicaPort;
 
     @Option(
             names = "--node-port",
             paramLabel = "PORT",
-            description = "Of the first node; the others follow, their master ports 25 above, their Sentinel ports 50"
-                    + " and their probes 100. Default: ten above --port")
+            description = "Port of the first node; the others use the next ports. A node's master port is " + "25 higher, its Sentinel port 50 and its health port 100. Default: --port + 10")
     private @Nullable Integer nodePort;
 
     @Option(
             names = "--page-port",
             paramLabel = "PORT",
-            description = "Of the page for a browser; 0 takes a free one. Default: two above --port, or a free one")
+            description = "Port of the dashboard; 0 picks a free port. Default: --port + 2, or a free port")
     private @Nullable Integer pagePort;
 
     @Option(
             names = "--node-program",
             paramLabel = "PATH",
-            description = "The data node. Default: $RRS_NODE, else the one that was built beside this program.")
+            description = "Path of rrs-node. Default: $RRS_NODE, or else the one built with this program.")
     private @Nullable Path nodeProgram;
 
-    @Option(names = "--plain", description = "One line an event, even on a terminal.")
+    @Option(names = "--plain", description = "Print one line per event, even on a terminal.")
     private boolean isPlain;
 
     @Override
@@ -99,7 +98,7 @@ public final class LocalCommand implements Callable<Integer> {
         }
         if (!Files.isExecutable(program)) {
             throw new LocalRunException(
-                    "the data node " + program + " is not there: run `make build`, or name it with --node-program");
+                    "the data node " + program + " is missing or not executable: run `make build`, or set --node-program");
         }
         return program.toAbsolutePath();
     }
@@ -115,7 +114,7 @@ public final class LocalCommand implements Callable<Integer> {
                     : lib.resolve("../../../../datanode/target/dist/bin/rrs-node")
                             .normalize();
         } catch (URISyntaxException unreadable) {
-            throw new LocalRunException("the data node is not found: name it with --node-program", unreadable);
+            throw new LocalRunException("cannot locate rrs-node: set --node-program", unreadable);
         }
     }
 

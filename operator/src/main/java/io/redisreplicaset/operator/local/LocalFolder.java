@@ -89,7 +89,7 @@ final class LocalFolder implements AutoCloseable {
                 String holder = holder(lockFile);
                 lockFile.close();
                 throw new LocalRunException(directory + " is in use by another rrs local" + holder
-                        + ": stop that one, or name another folder with --dir");
+                        + ": stop it, or choose another directory with --dir");
             }
             lockFile.truncate(0);
             lockFile.write(
@@ -97,8 +97,8 @@ final class LocalFolder implements AutoCloseable {
             return new LocalFolder(directory, lockFile);
         } catch (IOException unusable) {
             throw new LocalRunException(
-                    "the folder " + directory + " cannot be used: " + reason(unusable)
-                            + "; name another one with --dir",
+                    "the directory " + directory + " cannot be used: " + reason(unusable)
+                            + "; choose another one with --dir",
                     unusable);
         }
     }
@@ -123,7 +123,7 @@ final class LocalFolder implements AutoCloseable {
         return switch (failed) {
             case AccessDeniedException denied -> "no permission for " + denied.getFile();
             case NoSuchFileException missing -> "there is no " + missing.getFile();
-            case FileAlreadyExistsException exists -> exists.getFile() + " is not a folder";
+            case FileAlreadyExistsException exists -> exists.getFile() + " is not a directory";
             default -> PlainReason.of(failed);
         };
     }

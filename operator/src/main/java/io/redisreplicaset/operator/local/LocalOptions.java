@@ -29,7 +29,8 @@ public record LocalOptions(
     /// The offset of a node's Sentinel port from its Redis port.
     static final int SENTINEL_OFFSET = 50;
 
-    /// The offset of a node's master port from its Redis port. [#masterPort] routes there while the node is master.
+    /// The offset from a node's Redis port to its port that proxies to the master. [#masterPort] routes there while
+    /// the node is master.
     static final int MASTER_PORT_OFFSET = 25;
 
     int nodePort(int ordinal) {

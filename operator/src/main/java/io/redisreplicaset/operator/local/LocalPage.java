@@ -28,7 +28,8 @@ final class LocalPage {
     /// Prefers `--port` + 2, so that an open browser tab still works after a restart. Falls back to any free port.
     private static PageServer nearby(LocalOptions options, InstantSource clock) throws IOException {
         int usual = options.masterPort() + 2;
-        // Outside this range, the port may be needed by a future node or by another local replica set.
+        // Use --port + 2 only if it lies between this set's proxy ports and node ports. Elsewhere a future node or
+        // another local replica set may need it.
         boolean isInOwnRange = options.replicaPort() == usual - 1
                 && usual < options.firstNodePort()
                 && options.firstNodePort() <= options.masterPort() + LocalOptions.NODE_OFFSET;

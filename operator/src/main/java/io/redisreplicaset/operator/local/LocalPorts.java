@@ -74,7 +74,7 @@ final class LocalPorts {
             if (isANodes) {
                 throw new LocalRunException("--node-port " + options.firstNodePort() + ": nodes use "
                         + options.firstNodePort() + " to " + lastNode + " and " + options.adminPort(0) + " to "
-                        + lastProbe + ", and " + front + " leads to them");
+                        + lastProbe + ", which conflicts with port " + front);
             }
         }
     }
@@ -99,7 +99,7 @@ final class LocalPorts {
             if (holder == Holder.UNKNOWN) {
                 holder = holder(taken, owner);
                 if (holder == Holder.EARLIER_RUN) {
-                    display.printLine("Waiting for the nodes of an earlier run to end");
+                    display.printLine("Waiting for the nodes of an earlier run to exit");
                 }
             }
             if (stopping.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -108,7 +108,7 @@ final class LocalPorts {
             taken = taken(replicas);
         }
         if (!taken.isEmpty()) {
-            throw new LocalRunException("ports for the nodes are taken: "
+            throw new LocalRunException("ports for the nodes are in use: "
                     + String.join(", ", taken.stream().map(String::valueOf).toList())
                     + "; choose others with --port or --node-port");
         }

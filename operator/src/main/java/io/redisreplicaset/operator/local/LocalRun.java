@@ -89,7 +89,7 @@ final class LocalRun {
                 reread(file, local);
                 display.show(local.resource(), local.nodeLines());
                 if (display.isBroken()) {
-                    throw new LocalRunException("nobody reads what it prints any more; the set was stopped");
+                    throw new LocalRunException("standard output was closed; the set was stopped");
                 }
                 if (reconcileLoop.failure().isPresent()) {
                     throw reconcileLoop.failure().get();
@@ -110,8 +110,8 @@ final class LocalRun {
                 if (local.isPaused() != wasPaused) {
                     local.emit(
                             wasPaused
-                                    ? Action.emit(Reason.RESUMED, "spec.paused is false: the set is looked after again")
-                                    : Action.emit(Reason.PAUSED, "spec.paused is true: the set is left alone"));
+                                    ? Action.emit(Reason.RESUMED, "spec.paused is false: reconciliation has resumed")
+                                    : Action.emit(Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended"));
                 }
             }
         }

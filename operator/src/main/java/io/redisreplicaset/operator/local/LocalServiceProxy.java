@@ -252,7 +252,7 @@ final class LocalServiceProxy implements AutoCloseable {
         }
     }
 
-    /// The port is free when this returns.
+    /// Closes the listener and all connections. The port is free when this returns.
     @Override
     public void close() {
         try {

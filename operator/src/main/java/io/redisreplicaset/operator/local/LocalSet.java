@@ -73,7 +73,8 @@ final class LocalSet implements SetRuntime {
     private volatile RedisReplicaSet set;
     private boolean mayCreate = true;
 
-    /// The last [RestartRequest]. It outlives its annotation, whose removal must restart nothing.
+    /// The last value of the [RestartRequest] annotation. It is hashed into the nodes' revision, so it is kept when
+    /// the annotation is removed, which must not restart them.
     private volatile String restart;
 
     /// A role label, valid for one process only. A restarted node is not master and has stale data, so it gets no
@@ -356,8 +357,8 @@ final class LocalSet implements SetRuntime {
                                     labelled,
                                     (node, label) -> label.role() == NodeRole.REPLICA && node.isReady(),
                                     options::nodePort),
-                            // Keep existing connections: a busy replica still has to reply to the client whose command
-                            // it is running.
+                            // Keep connections to nodes that were taken out of the rotation: a busy replica still has
+                            // to reply to the client whose command it is running.
                             ports(labelled, (_, label) -> label.role() == NodeRole.JOINING, options::nodePort));
         } finally {
             routingLock.unlock();
