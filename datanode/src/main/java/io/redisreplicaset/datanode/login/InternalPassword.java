@@ -34,7 +34,8 @@ public final class InternalPassword {
     public InternalPassword(String text, RandomGenerator random) {
         keys = List.of(text.getBytes(StandardCharsets.UTF_8));
         this.random = random;
-        // The first signature loads the security providers. Do that at startup rather than during a failover.
+        // Compute a throwaway HMAC so that the JVM loads its security providers at startup rather than during a
+        // failover.
         byte[] _ = sign(keys.getFirst(), "");
     }
 
@@ -124,7 +125,7 @@ public final class InternalPassword {
             mac.init(new SecretKeySpec(key, ALGORITHM));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, missing);
+            throw new IllegalStateException("The JVM does not provide " + ALGORITHM, missing);
         }
     }
 

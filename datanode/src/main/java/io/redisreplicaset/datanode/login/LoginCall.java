@@ -14,7 +14,7 @@ public final class LoginCall {
     public static final String PROOF = "PROOF-1";
 
     /// Log text that explains why a genuine peer may fail authentication.
-    public static final String POSSIBLE_CAUSES = "it has another password, or its address is translated on the way";
+    public static final String POSSIBLE_CAUSES = "it uses a different internal password, or NAT rewrites its address";
 
     private static final String USER = InternalUser.NODE.user().name();
 
@@ -28,7 +28,7 @@ public final class LoginCall {
         this.nonce = nonce;
     }
 
-    /// The first command of the connection.
+    /// The first AUTH command of the challenge-response login. It carries this node's random nonce.
     public List<String> hello() {
         return List.of("AUTH", USER, HELLO, nonce);
     }

@@ -25,7 +25,7 @@ public final class LoginChallenge {
         return user;
     }
 
-    /// The reply to the caller's hello.
+    /// The reply to the caller's first AUTH: this node's nonce, and an HMAC that proves that it knows the password.
     public String reply() {
         return LoginCall.PROOF + " " + nodeNonce + " "
                 + InternalPassword.proof(key, "node", address, callerNonce, nodeNonce);

@@ -2,9 +2,9 @@ package io.redisreplicaset.datanode.membership;
 
 /// Log messages for when clients are blocked or resumed.
 public enum ClientStatusMessage {
-    CLIENTS_WAIT("Clients wait: a later epoch was promised"),
-    WRITES_WAIT("Writes wait: a switchover was asked for"),
-    CLIENTS_GO_ON("Clients go on");
+    CLIENTS_WAIT("Blocking clients: an election for a later epoch has started"),
+    WRITES_WAIT("Pausing writes for a switchover"),
+    CLIENTS_GO_ON("Resuming clients");
 
     private final String message;
 

@@ -47,13 +47,14 @@ public final class CoordinatorCommands {
         return new Accepted(effects);
     }
 
-    /// Rechecks a promise from [#fence] once it is on disk, before replying: a higher epoch may have been promised
-    /// meanwhile. Empty if the promise still holds.
+    /// Checks, after the disk write and before replying, that the epoch promised in [#fence] has not been
+    /// superseded by a higher one meanwhile. Returns the error if it has, otherwise empty.
     public Optional<Refused> recheckPromise(long promisedEpoch, String coordinator) {
         return node.promises.refusalToPromise(promisedEpoch, coordinator);
     }
 
-    /// `REPLICASET PROMOTE`: become the master of the epoch that was promised.
+    /// `REPLICASET PROMOTE`: makes this node the master of `newEpoch`. The same coordinator must have reserved that
+    /// epoch with `REPLICASET FENCE` first.
     public Outcome promote(String setId, long newEpoch, String coordinator, int writeQuorum, List<String> voters) {
         Optional<Refused> refusal = node.config
                 .refusalOf(setId)
@@ -70,7 +71,7 @@ public final class CoordinatorCommands {
             return noPromise.get();
         }
         if (!voters.contains(node.nodeId())) {
-            return new Refused("ERR voters: wanted this node's id " + node.nodeId() + " among them, got " + voters);
+            return new Refused("ERR voters: expected this node's id " + node.nodeId() + " among them, got " + voters);
         }
         long rootEpoch = node.history.rootEpoch() == 0 ? newEpoch : node.history.rootEpoch();
         try {
@@ -109,7 +110,7 @@ public final class CoordinatorCommands {
         }
         if (node.isMaster() && newEpoch == node.epoch()) {
             return new Refused(
-                    "ERR This node is the master of epoch " + newEpoch + "; only a later epoch makes it follow");
+                    "ERR This node is the master of epoch " + newEpoch + "; FOLLOW requires a later epoch");
         }
         Upstream upstream;
         try {
@@ -134,7 +135,8 @@ public final class CoordinatorCommands {
         }
         node.setRole(Role.REPLICA);
         node.promises.consumePromotion();
-        // Persist the epoch before acking anything in it. `Intactness` explains why it counts as a promise.
+        // Persist the upstream's epoch before acking any write in it, so that after a crash this node knows the highest
+        // epoch in which it may have acked. `Intactness` relies on that.
         effects.addAll(
                 node.promises.change(meta -> meta.havingSeen(upstream.epoch()).following(upstream)));
         if (!isAlreadyLinked) {
@@ -150,15 +152,15 @@ public final class CoordinatorCommands {
         return node.config.refusalOf(setId).<Outcome>map(refused -> refused).orElseGet(() -> new Accepted(List.of()));
     }
 
-    /// `REPLICASET PAUSE`: blocks writes for at most `millis`; 0 resumes them. 0 also reinstates a fenced master whose
-    /// promise has not reached the disk.
+    /// `REPLICASET PAUSE`: blocks writes for at most `millis`; 0 resumes them. 0 also reinstates a master that
+    /// stepped down for a FENCE whose new epoch has not been persisted yet.
     public Outcome pause(String setId, long millis, long nowNanos) {
         Optional<Refused> refusal = node.config.refusalOf(setId);
         if (refusal.isPresent()) {
             return refusal.get();
         }
         if (millis < 0 || millis > MembershipConfig.MAX_PAUSE_MILLIS) {
-            return new Refused("ERR millis: wanted 0 to " + MembershipConfig.MAX_PAUSE_MILLIS + ", got " + millis);
+            return new Refused("ERR millis: expected 0 to " + MembershipConfig.MAX_PAUSE_MILLIS + ", got " + millis);
         }
         if (millis == 0 && canUndoFence()) {
             node.setRole(Role.MASTER);
@@ -176,8 +178,8 @@ public final class CoordinatorCommands {
                         : node.mastership.pause(nowNanos + millis * 1_000_000));
     }
 
-    /// Whether this former master's promise has not reached the disk. No election can have counted it, so the node may
-    /// resume its epoch.
+    /// Whether this node stepped down as master for a FENCE whose new epoch is not on disk yet. No election can
+    /// have counted its vote, so it may resume as master of its old epoch.
     private boolean canUndoFence() {
         return node.role() == Role.FENCED
                 && node.epoch() > 0
@@ -194,10 +196,10 @@ public final class CoordinatorCommands {
             return refusal.get();
         }
         if (addresses.size() > IdentifierRules.MAX_PEERS) {
-            return new Refused("ERR peers: wanted at most " + IdentifierRules.MAX_PEERS + ", got " + addresses.size());
+            return new Refused("ERR peers: expected at most " + IdentifierRules.MAX_PEERS + ", got " + addresses.size());
         }
         if (addresses.stream().map(PeerAddress::name).distinct().count() != addresses.size()) {
-            return new Refused("ERR peers: wanted each name once, got " + addresses);
+            return new Refused("ERR peers: expected each name once, got " + addresses);
         }
         node.peers.replaceWith(addresses);
         node.refreshIsolation();

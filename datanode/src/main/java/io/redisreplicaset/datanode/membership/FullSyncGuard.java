@@ -31,8 +31,8 @@ public final class FullSyncGuard {
         return Optional.empty();
     }
 
-    /// The replica's check before the swap: an RDB that is behind this node's data is rejected. Otherwise a lagging
-    /// upstream in a chain could roll back acknowledged writes.
+    /// Whether a replica may replace its data with the RDB from a full sync. An RDB that is behind its data is
+    /// rejected, or a lagging upstream in a chain could roll back acknowledged writes.
     public static boolean mayReplace(
             long ownHistoryEpoch, long ownOffset, long snapshotHistoryEpoch, long snapshotOffset) {
         if (ownHistoryEpoch == 0) {

@@ -28,21 +28,21 @@ public record HistoryMarker(
         voters.forEach(IdentifierRules::requireNodeId);
         if (voters.isEmpty() || voters.size() > IdentifierRules.MAX_VOTERS) {
             throw new IllegalArgumentException(
-                    "voters: wanted 1 to " + IdentifierRules.MAX_VOTERS + " node ids, got " + voters.size());
+                    "voters: expected 1 to " + IdentifierRules.MAX_VOTERS + " node ids, got " + voters.size());
         }
         if (new HashSet<>(voters).size() != voters.size()) {
-            throw new IllegalArgumentException("voters: wanted each node id once, got " + voters);
+            throw new IllegalArgumentException("voters: expected each node id once, got " + voters);
         }
         if (writeQuorum < 1 || writeQuorum > voters.size()) {
             throw new IllegalArgumentException(
-                    "writeQuorum: wanted 1 to " + voters.size() + " (the voters), got " + writeQuorum);
+                    "writeQuorum: expected 1 to " + voters.size() + " (the voters), got " + writeQuorum);
         }
         if (rootEpoch < 1 || rootEpoch > epoch) {
-            throw new IllegalArgumentException("rootEpoch: wanted 1 to " + epoch + " (the epoch), got " + rootEpoch);
+            throw new IllegalArgumentException("rootEpoch: expected 1 to " + epoch + " (the epoch), got " + rootEpoch);
         }
     }
 
-    /// A marker for a replica set that takes no part in an import.
+    /// Creates an epoch marker for a replica set that is not importing from, or being imported by, another server.
     public HistoryMarker(String setId, long epoch, List<String> voters, int writeQuorum, long rootEpoch) {
         this(setId, epoch, voters, writeQuorum, rootEpoch, Optional.empty());
     }
@@ -91,7 +91,7 @@ public record HistoryMarker(
         String[] fields = text.split(" ", -1);
         if (fields.length != WORDS && fields.length != WORDS + SourceMark.WORDS) {
             throw new IllegalArgumentException(
-                    "marker: wanted 'setId epoch voters writeQuorum rootEpoch', got '" + text + "'");
+                    "marker: expected 'setId epoch voters writeQuorum rootEpoch', got '" + text + "'");
         }
         return new HistoryMarker(
                 fields[0],
@@ -108,7 +108,7 @@ public record HistoryMarker(
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException _) {
-            throw new IllegalArgumentException("marker: " + field + ": wanted a whole number, got '" + text + "'");
+            throw new IllegalArgumentException("marker: " + field + ": expected an integer, got '" + text + "'");
         }
     }
 }

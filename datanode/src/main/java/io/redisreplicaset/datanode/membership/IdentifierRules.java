@@ -8,10 +8,11 @@ public final class IdentifierRules {
     public static final int MAX_COORDINATOR_LENGTH = 128;
     public static final int NODE_ID_LENGTH = 40;
 
-    /// More voters only make every write slower; the bound keeps a marker and a status small.
+    /// The maximum number of voting nodes. More would slow every write and enlarge epoch markers and status replies.
     public static final int MAX_VOTERS = 31;
 
-    /// Peers include nodes that are joining or leaving, so this limit is higher than the one for voters.
+    /// The maximum number of heartbeat peers. It exceeds the voter limit because peers include joining and leaving
+    /// nodes.
     public static final int MAX_PEERS = 63;
 
     /// The largest accepted jump above the highest epoch that a node knows.
@@ -25,7 +26,7 @@ public final class IdentifierRules {
 
     static void requireEpoch(long epoch) {
         if (epoch < 1) {
-            throw new IllegalArgumentException("epoch: wanted a whole number from 1 up, got " + epoch);
+            throw new IllegalArgumentException("epoch: expected an integer from 1 up, got " + epoch);
         }
     }
 
@@ -35,7 +36,7 @@ public final class IdentifierRules {
                 && setId.chars().allMatch(c -> c == '-' || isAsciiLetterOrDigit(c));
         if (!isWellFormed) {
             throw new IllegalArgumentException(
-                    "setId: wanted 1 to " + MAX_SET_ID_LENGTH + " characters of A-Z a-z 0-9 -, got '" + setId + "'");
+                    "setId: expected 1 to " + MAX_SET_ID_LENGTH + " characters of A-Z a-z 0-9 -, got '" + setId + "'");
         }
     }
 
@@ -44,7 +45,7 @@ public final class IdentifierRules {
                 && nodeId.chars().allMatch(c -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'));
         if (!isWellFormed) {
             throw new IllegalArgumentException(
-                    "nodeId: wanted " + NODE_ID_LENGTH + " lower-case hex digits, got '" + nodeId + "'");
+                    "nodeId: expected " + NODE_ID_LENGTH + " lower-case hex digits, got '" + nodeId + "'");
         }
     }
 
@@ -52,7 +53,7 @@ public final class IdentifierRules {
     static void requireWord(String field, String value, int maxLength) {
         if (value.isEmpty() || value.length() > maxLength || !value.chars().allMatch(c -> c > ' ' && c < 0x7f)) {
             throw new IllegalArgumentException(
-                    field + ": wanted 1 to " + maxLength + " printable characters without spaces, got '" + value + "'");
+                    field + ": expected 1 to " + maxLength + " printable characters without spaces, got '" + value + "'");
         }
     }
 

@@ -45,7 +45,8 @@ final class Intactness {
         }
     }
 
-    /// Returns true if reaching this position has just made the node intact.
+    /// Records the node's replication position. Returns true if this is the first position to prove that the node
+    /// again holds every write that it acknowledged.
     boolean reached(long historyEpoch, long offset) {
         if (isIntact || historyEpoch == 0) {
             return false;

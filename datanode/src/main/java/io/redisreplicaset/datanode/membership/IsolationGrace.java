@@ -11,7 +11,8 @@ final class IsolationGrace {
     private final long isolationTimeoutNanos;
     private long promotedAtNanos;
 
-    /// [WriteGate#FOREVER] while the lease is valid, or its expiry has not been observed.
+    /// When the grace period ends. [WriteGate#FOREVER] while the master's lease is valid, or until its expiry is
+    /// noticed.
     private long endNanos = WriteGate.FOREVER;
 
     IsolationGrace(long isolationTimeoutNanos) {
@@ -29,7 +30,8 @@ final class IsolationGrace {
             endNanos = WriteGate.FOREVER;
         } else if (!hasStarted()) {
             endNanos = nowNanos + Math.min(isolationTimeoutNanos, MAX_GRACE_NANOS);
-            // A lease from heartbeats before the promotion does not show that the voters have found this master.
+            // A new master waits longer for its first quorum. Heartbeats sent before its promotion do not count,
+            // because they do not show that the voters have found this master.
             boolean hadQuorum = isMarkerCommitted && leaseEndNanos >= promotedAtNanos + isolationTimeoutNanos;
             if (!hadQuorum) {
                 endNanos = Math.max(endNanos, promotedAtNanos + MembershipConfig.FIRST_QUORUM_NANOS);

@@ -12,7 +12,7 @@ public record LoadedHistory(
         Optional<HistoryMarker> marker, Optional<ReplicationId> replicationId, long offset, boolean everyAckWasOnDisk) {
     public LoadedHistory {
         if (offset < 0) {
-            throw new IllegalArgumentException("offset: wanted 0 or more, got " + offset);
+            throw new IllegalArgumentException("offset: expected 0 or more, got " + offset);
         }
     }
 

@@ -82,14 +82,14 @@ final class LocalHistory {
         offset = 0;
         intactness = new Intactness(false, promisedEpoch, nowNanos);
         isLost = true;
-        // The coming full sync may end at a lower offset than the AOF that it replaces.
+        // Reset the fsynced position: the coming full sync may end at a lower offset than the AOF that it replaces.
         stored(0, 0);
         wasIntactBeforeRefusal = false;
         return true;
     }
 
-    /// Records that a replicated command failed without changing data. The epoch and offset stay valid, but the node is
-    /// not intact until it gets past that command.
+    /// Records that a replicated command failed without changing data. The epoch and offset stay valid, but the
+    /// node does not count in elections until it gets past that command.
     void markCommandRefused(long promisedEpoch, long nowNanos) {
         wasIntactBeforeRefusal = holdsAllThatWasAcked();
         intactness = new Intactness(false, promisedEpoch, nowNanos);
@@ -113,7 +113,7 @@ final class LocalHistory {
     /// @throws IllegalArgumentException if the marker's epoch is lower than the data's
     void requireContinuedBy(HistoryMarker next, long atOffset) {
         if (next.epoch() < epoch()) {
-            throw new IllegalArgumentException("marker at offset " + atOffset + ": wanted an epoch of at least "
+            throw new IllegalArgumentException("marker at offset " + atOffset + ": expected an epoch of at least "
                     + epoch() + ", got " + next.epoch());
         }
     }
@@ -134,7 +134,8 @@ final class LocalHistory {
         intactness.onMasterOffset(masterEpoch, masterOffset, askedAtNanos);
     }
 
-    /// Notifies watchers if the current offset has just proved this node intact.
+    /// Notifies `REPLICASET WATCH` clients if the current offset has just proved that this node holds all writes it
+    /// acked.
     List<Effect> checkIntact() {
         return intactness.reached(epoch(), offset) ? List.of(new Notify(StatusEvent.INTACT)) : List.of();
     }

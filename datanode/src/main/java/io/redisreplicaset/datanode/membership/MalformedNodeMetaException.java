@@ -5,6 +5,6 @@ public final class MalformedNodeMetaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     MalformedNodeMetaException(int line, String wanted, String got) {
-        super("node.meta line " + line + ": wanted " + wanted + ", got '" + got + "'");
+        super("node.meta line " + line + ": expected " + wanted + ", got '" + got + "'");
     }
 }

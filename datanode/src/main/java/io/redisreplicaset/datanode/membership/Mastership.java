@@ -17,14 +17,14 @@ final class Mastership {
     static final String ISOLATED = "NOREPLICAS This master has not heard from a majority of its set in time";
     static final String ISOLATED_READ =
             "MASTERDOWN This master has not heard from a majority of its set in time, so its data may be stale";
-    static final String DEPOSED_READ = "MASTERDOWN This node is no longer the master of its set, and follows none yet";
+    static final String DEPOSED_READ = "MASTERDOWN This node is no longer the master of its set, and has no new master yet";
 
     private static final WriteVerdict EXECUTE = new WriteVerdict.Execute();
 
     /// The progress of a switchover away from this master.
     private enum HandOver {
         NONE,
-        /// The master is fenced, and its clients are blocked until the promise is on disk.
+        /// The master has stepped down for a FENCE, and its clients are blocked until the new epoch is on disk.
         PROMISING,
         /// The clients have been handed over to the next master.
         DONE
@@ -40,7 +40,7 @@ final class Mastership {
     private long epoch;
     private long committedEpoch;
 
-    /// The end of the last long command that began with a valid lease.
+    /// When the main thread last returned from a long command that began while the master's write lease was valid.
     private long returnedAtNanos = WriteGate.CLOSED;
     private HandOver handOver = HandOver.NONE;
 
@@ -79,7 +79,7 @@ final class Mastership {
         readOnly = marker.source().flatMap(mark -> mark.stage().refusal());
     }
 
-    /// Closes writes and blocks clients briefly, in case this same node is promoted again.
+    /// Steps down as master. Clients are blocked briefly rather than disconnected, in case this node is promoted again.
     List<Effect> depose(long nowNanos) {
         isMaster = false;
         handOver = isPaused() ? HandOver.PROMISING : HandOver.NONE;
@@ -103,9 +103,9 @@ final class Mastership {
         return effects;
     }
 
-    /// In a switchover, hands clients over once the promise is on disk. Writes were paused, so the target has all data,
-    /// and new connections are routed to it even while it is being promoted. Clients that reconnect to this node
-    /// block.
+    /// In a switchover, hands clients over to the next master once the new epoch is on disk. Writes were paused, so
+    /// that node has all data, and new connections are routed to it even while it is being promoted. Clients that
+    /// reconnect to this node block.
     List<Effect> handOver() {
         if (handOver != HandOver.PROMISING) {
             return List.of();
@@ -122,7 +122,8 @@ final class Mastership {
         return haveGone ? List.of(new Log(ClientStatusMessage.CLIENTS_GO_ON)) : ended;
     }
 
-    /// Stops blocking clients. In a switchover they are handed over even if the promise is not on disk yet.
+    /// Ends the wait of a former master's blocked clients by disconnecting them. In a switchover they are handed to
+    /// the next master instead, even if the new epoch is not on disk yet.
     private List<Effect> endWait() {
         boolean isPlanned = handOver == HandOver.PROMISING;
         List<Effect> dropped = dropClients();
@@ -193,7 +194,7 @@ final class Mastership {
         return notifyIfMarkerCommitted();
     }
 
-    /// Notifies watchers, once per epoch, that the epoch marker is committed.
+    /// Notifies `REPLICASET WATCH` clients, once per epoch, that a write quorum holds the epoch's first stream entry.
     private List<Effect> notifyIfMarkerCommitted() {
         if (committedEpoch == epoch || !quorum.markerIsCommitted()) {
             return List.of();
@@ -234,7 +235,8 @@ final class Mastership {
         return grace.isOver(nowNanos) ? new WriteVerdict.Refuse(error) : new WriteVerdict.Park();
     }
 
-    /// The main thread was busy and sent no heartbeats. The lease is not extended: commands wait for its renewal.
+    /// Records that the main thread was busy for `nanos` and sent no heartbeats. The master's write lease is not
+    /// extended: commands wait until heartbeats renew it.
     void wasAbsent(long nanos, long nowNanos) {
         if (nowNanos - nanos < writes.isolationDeadlineNanos()) {
             returnedAtNanos = nowNanos;
@@ -243,7 +245,8 @@ final class Mastership {
         checkLease(nowNanos);
     }
 
-    /// Whether the lease has run out, and writes still wait for its renewal.
+    /// Whether the master's write lease has expired, and writes are blocked, not yet rejected, until heartbeats
+    /// renew it.
     boolean awaitsLease(long nowNanos) {
         return isMaster && isIsolated(nowNanos) && !grace.isOver(nowNanos);
     }
@@ -261,7 +264,7 @@ final class Mastership {
         return isMaster && isPaused() && readOnly.isEmpty() && nowNanos < writes.isolationDeadlineNanos();
     }
 
-    /// For the status: whether a write runs now, or will once the heartbeats after a long command are answered.
+    /// The `writesOpen` status field: true if writes run now, or only wait for heartbeats that a long command delayed.
     boolean acceptsWrites(long nowNanos) {
         return nowNanos < writesOpenUntilNanos() || (readOnly.isEmpty() && awaitsLeaseAfterLongCommand(nowNanos));
     }

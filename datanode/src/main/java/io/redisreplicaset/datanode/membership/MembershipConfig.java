@@ -35,7 +35,7 @@ public record MembershipConfig(
         IdentifierRules.requireSetId(setId);
         IdentifierRules.requireWord("name", name, IdentifierRules.MAX_NAME_LENGTH);
         if (isolationTimeoutNanos <= 0 || detectionTimeoutNanos <= 0) {
-            throw new IllegalArgumentException("isolation and detection timeout: wanted more than 0 ns, got "
+            throw new IllegalArgumentException("isolation and detection timeout: expected more than 0 ns, got "
                     + isolationTimeoutNanos + " and " + detectionTimeoutNanos);
         }
     }
@@ -51,7 +51,7 @@ public record MembershipConfig(
     void requireOwn(String otherSetId, String what) {
         if (!otherSetId.equals(setId)) {
             throw new IllegalArgumentException(
-                    "setId of " + what + ": wanted '" + setId + "' (the configuration), got '" + otherSetId + "'");
+                    "setId of " + what + ": expected '" + setId + "' (the configuration), got '" + otherSetId + "'");
         }
     }
 
@@ -61,7 +61,8 @@ public record MembershipConfig(
         return Math.max(MIN_HEARTBEAT_REPLY_NANOS, Math.max(detectionTimeoutNanos, isolationTimeoutNanos));
     }
 
-    /// Heartbeats also renew the lease, which must not run out between two of them.
+    /// The interval between heartbeats. They also renew the master's write lease, so the interval must be well
+    /// below the isolation timeout as well as the detection timeout.
     public long heartbeatPeriodNanos() {
         long timeoutNanos = closesWritesWhenIsolated
                 ? Math.min(detectionTimeoutNanos, isolationTimeoutNanos)

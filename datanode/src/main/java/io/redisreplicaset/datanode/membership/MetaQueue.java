@@ -35,7 +35,8 @@ public final class MetaQueue {
     private long probeAtNanos = Long.MAX_VALUE;
     private String lastError = "";
     private boolean isDiskSuspect;
-    /// Whether the current write started after the last reported disk error, so that its success clears the suspicion.
+    /// Whether the current write started after the last reported disk error, so that its success proves the disk
+    /// healthy.
     private boolean clearsSuspicion;
 
     /// Queues a version for writing, unless an equal one is already pending.
@@ -47,8 +48,8 @@ public final class MetaQueue {
         }
     }
 
-    /// Marks the disk as suspect after another write to it failed. A probe is due at once, and `canPromise` is false
-    /// until it succeeds.
+    /// Marks the disk as possibly failing after a write to another file failed. A test write of `node.meta` is due
+    /// at once, and `canPromise` is false until it succeeds.
     public void suspectDisk() {
         isDiskSuspect = true;
         clearsSuspicion = false;
@@ -138,7 +139,7 @@ public final class MetaQueue {
         return !isOnDisk(newestNumber) && !isRefused(newestNumber);
     }
 
-    /// Whether the disk is believed healthy enough to persist a promise.
+    /// Whether the disk is believed healthy enough to persist this node's vote in an election.
     public boolean canPromise() {
         return lastError.isEmpty() && !isDiskSuspect;
     }

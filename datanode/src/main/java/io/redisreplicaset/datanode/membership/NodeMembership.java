@@ -49,12 +49,13 @@ public final class NodeMembership {
         config.requireOwn(onDisk.setId(), "node.meta");
         loaded.marker().ifPresent(marker -> config.requireOwn(marker.setId(), "the data"));
         boolean isNewDisk = metaOnDisk.isEmpty();
-        // The clean-shutdown record takes precedence: if the AOF contradicts it, the AOF was replaced.
+        // Decide whether the loaded data has every acked write. The position saved at a clean shutdown takes
+        // precedence: an AOF that ends elsewhere has been replaced.
         boolean holdsAll = onDisk.cleanShutdown().map(loaded::isExactly).orElse(loaded.everyAckWasOnDisk());
         NodeState node = new NodeState(config, onDisk, loaded, isNewDisk || holdsAll);
         List<Effect> effects = new ArrayList<>();
-        // Erase the clean-shutdown record before acking new writes, or after a crash it would wrongly prove the node
-        // intact.
+        // Erase the clean-shutdown position from `node.meta` before acking new writes. After a crash it would wrongly
+        // prove that no acked write was lost.
         effects.add(node.promises.write());
         Optional<Upstream> lastUpstream =
                 node.promises.meta().upstream().filter(upstream -> upstream.epoch() == node.promises.promisedEpoch());
@@ -237,7 +238,8 @@ public final class NodeMembership {
 
     // ------------------------------------------------------------------ a master's stream and replicas
 
-    /// Confirms [Effect.AppendMarker] with the marker's end offset, which opens writes.
+    /// Confirms that [Effect.AppendMarker] has written the epoch's first stream entry, ending at `endOffset`. The
+    /// new master may now accept writes.
     public List<Effect> markerAppended(long endOffset, long nowNanos) {
         node.history.advanceTo(endOffset);
         return node.mastership.markerAppended(endOffset, nowNanos);
@@ -285,7 +287,8 @@ public final class NodeMembership {
         node.promises.persisted(written);
         List<Effect> effects = new ArrayList<>();
         if (node.isMaster() && written.promisedEpoch() > node.epoch()) {
-            // The master resumed while this promise was unwritten. Now an election may count it, so step down.
+            // This node resumed as master while its vote for a later epoch was still being written. The vote is now on
+            // disk and an election may count it, so step down.
             effects.addAll(node.depose(nowNanos));
         }
         if (isNewPromise) {
@@ -307,8 +310,8 @@ public final class NodeMembership {
         return node.config.waitsForDisk() && node.history.isIntact();
     }
 
-    /// Whether some applied writes cannot be acked until they are fsynced. Losing them in a crash leaves the node
-    /// intact.
+    /// Whether some applied writes cannot be acked until they are fsynced. A crash that loses them loses no acked
+    /// write.
     public boolean awaitsDisk() {
         return node.ackableOffset() < node.history.offset();
     }
@@ -349,8 +352,8 @@ public final class NodeMembership {
         List<Effect> effects = new ArrayList<>(node.mastership.dropClients());
         if (node.isReplica()) {
             effects.add(new CloseUpstream());
-            // Report epoch 0: a fenced node with an epoch counts as its master, whose promise alone decides an
-            // election.
+            // A stopping replica resets its epoch to 0. The coordinator would take a fenced node with an epoch for that
+            // epoch's master, whose vote alone decides an election.
             node.setEpoch(0);
         }
         node.setRole(Role.FENCED);
@@ -360,7 +363,8 @@ public final class NodeMembership {
         if (!node.history.isLost()) {
             effects.add(new SaveSnapshot());
         }
-        // Only an intact node writes the clean-shutdown record: saving does not restore lost writes.
+        // Record a clean shutdown only if the node holds every write that it acked: saving does not restore lost
+        // writes.
         if (node.history.isIntact()) {
             CleanShutdown record = new CleanShutdown(node.history.epoch(), replicationId, node.history.offset());
             effects.addAll(node.promises.change(meta -> meta.stoppedAt(record)));

@@ -23,7 +23,7 @@ public record NodeMeta(
         IdentifierRules.requireSetId(setId);
         IdentifierRules.requireNodeId(nodeId);
         if (promisedEpoch < 0) {
-            throw new IllegalArgumentException("promisedEpoch: wanted 0 or more, got " + promisedEpoch);
+            throw new IllegalArgumentException("promisedEpoch: expected 0 or more, got " + promisedEpoch);
         }
         if (!promisedTo.isEmpty()) {
             IdentifierRules.requireWord("coordinator", promisedTo, IdentifierRules.MAX_COORDINATOR_LENGTH);
@@ -39,7 +39,8 @@ public record NodeMeta(
         return new NodeMeta(setId, nodeId, epoch, coordinator, cleanShutdown, upstream);
     }
 
-    /// Stores an epoch learned from a master like a promise, so that no lower epoch can ever prove this node intact.
+    /// Raises the promised epoch to one learned from a master. The node may ack writes in that epoch, so after a
+    /// crash, catching up with an older epoch must not count as having recovered them.
     NodeMeta havingSeen(long epoch) {
         return epoch > promisedEpoch ? promising(epoch, "") : this;
     }

@@ -94,14 +94,15 @@ public record NodeMetaSlots(long writes, Optional<NodeMeta> newest, Optional<Str
     private static NodeMetaSlots of(Slot newer, Slot other) {
         Optional<String> damage = damageOf(newer).or(() -> damageOf(other));
         if (newer instanceof Slot.Valid(long write, NodeMeta meta)) {
-            // Drop the clean-shutdown record if the other slot is corrupt. That slot may have been newer and written
-            // after a restart, which would make the record stale.
+            // If the file's other slot is corrupt, ignore the saved clean-shutdown position. The corrupt slot may have
+            // been written after a later restart, which would make that position stale.
             return new NodeMetaSlots(write, Optional.of(damage.isEmpty() ? meta : meta.running()), damage);
         }
         if (newer instanceof Slot.Damaged(var why) && other instanceof Slot.Damaged) {
             throw why;
         }
-        // A slot is empty only before the second write. So the first write did not complete, and nothing was promised.
+        // Treat the disk as new. With one slot still empty and no valid one, the very first write never completed, so
+        // the node has never voted.
         return new NodeMetaSlots(0, Optional.empty(), damage);
     }
 

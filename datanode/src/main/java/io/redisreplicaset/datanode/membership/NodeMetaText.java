@@ -59,7 +59,7 @@ final class NodeMetaText {
 
     /// Parses the slot's sequence number.
     static long writeOf(String text) {
-        return Lines.of(text).read("write", "a whole number from 0 up", NodeMetaText::number);
+        return Lines.of(text).read("write", "an integer from 0 up", NodeMetaText::number);
     }
 
     static NodeMeta parse(String text) {
@@ -78,7 +78,7 @@ final class NodeMetaText {
     private static NodeMeta parse(String text, String format) {
         Lines lines = Lines.of(text);
         lines.read("format", format, value -> requireFormat(format, value));
-        long promisedEpoch = lines.read("promised-epoch", "a whole number from 0 up", NodeMetaText::number);
+        long promisedEpoch = lines.read("promised-epoch", "an integer from 0 up", NodeMetaText::number);
         try {
             return new NodeMeta(
                     lines.read("set-id", "the set's id", value -> value),
@@ -142,7 +142,7 @@ final class NodeMetaText {
         static Lines of(String text) {
             if (!text.endsWith("\n")) {
                 throw new MalformedNodeMetaException(
-                        Math.max(1, (int) text.lines().count()), "a line that ends", "the end of the file");
+                        Math.max(1, (int) text.lines().count()), "a newline", "the end of the file");
             }
             String[] raw = text.substring(0, text.length() - 1).split("\n", -1);
             int lastStart = text.lastIndexOf('\n', text.length() - 2) + 1;

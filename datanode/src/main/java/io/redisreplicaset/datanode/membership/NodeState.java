@@ -24,7 +24,7 @@ final class NodeState {
         long loadedEpoch = loaded.marker().map(HistoryMarker::epoch).orElse(0L);
         if (promises.isTooFarAhead(loadedEpoch)) {
             throw new IllegalArgumentException(
-                    "epoch of the data: wanted at most " + promises.maxAcceptedEpoch() + ", got " + loadedEpoch);
+                    "epoch of the data: expected at most " + promises.maxAcceptedEpoch() + ", got " + loadedEpoch);
         }
         promises.change(meta -> meta.running().havingSeen(loadedEpoch));
         mastership = new Mastership(config);

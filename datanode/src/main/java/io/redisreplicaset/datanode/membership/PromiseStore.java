@@ -14,9 +14,9 @@ final class PromiseStore {
     /// The last version submitted for writing. It may still overwrite the file, so matching `durable` is not enough to
     /// skip a write.
     private NodeMeta submitted;
-    /// The unused epoch that *this process* promised to a coordinator; 0 for none. A promise from before a restart
-    /// still binds but allows no promotion: the data for which the node was chosen may be gone, and repeating a
-    /// promotion after a crash would fork the epoch's history.
+    /// The epoch in which this node may be promoted, set by a FENCE to *this process*; 0 for none or once used. A
+    /// FENCE from before a restart still excludes older epochs but allows no promotion: the data for which the node
+    /// was chosen may be gone, and repeating a promotion after a crash would fork the epoch's replication stream.
     private long promotableEpoch;
     /// Whether the node has shut down. Its final position is saved, so no more data may be added.
     private boolean hasStopped;
@@ -95,10 +95,10 @@ final class PromiseStore {
 
     Optional<Refused> refusalToServe(long epoch) {
         if (epoch < 1) {
-            return Optional.of(new Refused("ERR epoch: wanted a whole number from 1 up, got " + epoch));
+            return Optional.of(new Refused("ERR epoch: expected an integer from 1 up, got " + epoch));
         }
         if (isTooFarAhead(epoch)) {
-            return Optional.of(new Refused("EPOCHJUMP epoch: wanted at most " + maxAcceptedEpoch() + ", got " + epoch));
+            return Optional.of(new Refused("EPOCHJUMP epoch: expected at most " + maxAcceptedEpoch() + ", got " + epoch));
         }
         return epoch < meta.promisedEpoch() ? Optional.of(staleEpoch()) : Optional.empty();
     }
@@ -106,7 +106,7 @@ final class PromiseStore {
     /// Returns why this node cannot become a master or replica in `epoch`; empty if it can.
     Optional<Refused> refusalToBegin(long epoch) {
         return hasStopped
-                ? Optional.of(new Refused("ERR This node has stopped, and its process is about to end"))
+                ? Optional.of(new Refused("ERR This node is shutting down"))
                 : refusalToServe(epoch);
     }
 

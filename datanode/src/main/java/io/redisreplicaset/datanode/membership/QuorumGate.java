@@ -78,7 +78,7 @@ final class QuorumGate {
         }
         if (offset > ownOffset) {
             throw new IllegalArgumentException("ack of epoch " + ackEpoch + " from " + nodeId
-                    + ": wanted an offset of at most " + ownOffset + ", got " + offset);
+                    + ": expected an offset of at most " + ownOffset + ", got " + offset);
         }
         int rank = rankOf(nodeId);
         if (rank < 0 || offset <= ackedOffsets[byOffset[rank]]) {
@@ -117,7 +117,7 @@ final class QuorumGate {
         return true;
     }
 
-    /// The commit offset; 0 until this epoch's marker is committed.
+    /// The offset that a write quorum holds; 0 until a quorum has acked the stream entry that begins this epoch.
     long committedOffset() {
         return committedOffset;
     }

@@ -36,12 +36,12 @@ public record ReplicaHello(
     /// @throws IllegalArgumentException naming the field, the expected value and the actual one
     public static ReplicaHello parse(List<String> arguments) {
         if (arguments.size() != ARGUMENTS) {
-            throw new IllegalArgumentException("REPLCONF replicaset: wanted 'setId epoch nodeId historyEpoch rootEpoch"
+            throw new IllegalArgumentException("REPLCONF replicaset: expected 'setId epoch nodeId historyEpoch rootEpoch"
                     + " data|empty name', got " + arguments.size() + " arguments");
         }
         String data = arguments.get(5);
         if (!data.equals("data") && !data.equals("empty")) {
-            throw new IllegalArgumentException("REPLCONF replicaset: wanted 'data' or 'empty', got '" + data + "'");
+            throw new IllegalArgumentException("REPLCONF replicaset: expected 'data' or 'empty', got '" + data + "'");
         }
         return new ReplicaHello(
                 arguments.get(0),
@@ -63,6 +63,6 @@ public record ReplicaHello(
             // Reported below, with the field's name.
         }
         throw new IllegalArgumentException(
-                "REPLCONF replicaset: " + field + ": wanted a whole number from 0 up, got '" + text + "'");
+                "REPLCONF replicaset: " + field + ": expected an integer from 0 up, got '" + text + "'");
     }
 }

@@ -128,8 +128,9 @@ public final class ReplicaSide {
                 : List.of();
     }
 
-    /// Records that a replicated command failed without changing data. The node is not intact, but keeps its data until
-    /// a full sync completes: the command may have failed on all replicas, and the master may die next.
+    /// Records that a replicated command failed without changing data. The node stops counting in elections, but
+    /// keeps its data until a full sync completes: the command may have failed on all replicas, and the master may
+    /// die next.
     public List<Effect> commandRefused(long nowNanos) {
         node.history.markCommandRefused(node.promises.promisedEpoch(), nowNanos);
         return List.of(new Notify(StatusEvent.INTACT));

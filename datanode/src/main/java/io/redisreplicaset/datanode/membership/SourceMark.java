@@ -18,7 +18,7 @@ public record SourceMark(SourceStage stage, Optional<SourcePosition> position, l
 
     public SourceMark {
         if (position.isPresent() != stage.hasPosition()) {
-            throw new IllegalArgumentException("marker: wanted " + (stage.hasPosition() ? "a" : "no")
+            throw new IllegalArgumentException("marker: expected " + (stage.hasPosition() ? "a" : "no")
                     + " position in the stage " + stage.word() + ", got " + position);
         }
     }

@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 public record SourcePosition(ReplicationId id, long offset) {
     public SourcePosition {
         if (offset < 0) {
-            throw new IllegalArgumentException("offset in the source: wanted 0 or more, got " + offset);
+            throw new IllegalArgumentException("offset in the source: expected 0 or more, got " + offset);
         }
     }
 
@@ -17,6 +17,6 @@ public record SourcePosition(ReplicationId id, long offset) {
 
     @Override
     public String toString() {
-        return "history " + id.hex().substring(0, 8) + " up to offset " + offset;
+        return "replication ID " + id.hex().substring(0, 8) + " up to offset " + offset;
     }
 }

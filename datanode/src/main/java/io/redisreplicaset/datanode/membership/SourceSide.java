@@ -35,7 +35,7 @@ public final class SourceSide {
         return node.history.isOfSource();
     }
 
-    /// Whether the last import marker is committed, so that every future master will have it.
+    /// Whether a write quorum holds the last change of the import stage, so that every future master will know it.
     public boolean isStageCommitted() {
         return mark().filter(mark -> committedOffset() > mark.startOffset()).isPresent();
     }
@@ -49,8 +49,9 @@ public final class SourceSide {
         return node.isMaster() ? node.epoch() : 0;
     }
 
-    /// Whether this node should connect to the source. It waits for its replicas first: it serves no full sync while
-    /// loading one, so unattached replicas would report it dead, and likewise each successor.
+    /// Whether this master should connect to the external server that it imports from. It waits for its replicas to
+    /// attach first: it serves no full sync while loading one, so unattached replicas would report it dead, causing
+    /// one failover after another.
     public boolean mayLink() {
         boolean isFollowed = node.mastership.committedEpoch() == node.epoch()
                 || node.history.voters().size() <= 2;
@@ -84,9 +85,10 @@ public final class SourceSide {
         if (!isPermitted && stage().filter(SourceStage::needsSource).isPresent()) {
             return new Accepted(List.of());
         }
-        // A replica set that was cut over counts as in use even if it is empty.
+        // Replacing data that is in use needs approval. A set that has completed an import counts as in use even if
+        // empty.
         if (!isPermitted && (holdsData || stage().isPresent())) {
-            return new Refused("HOLDSDATA This set is in use, and nobody has allowed to replace its data");
+            return new Refused("HOLDSDATA This set is in use, and replacing its data has not been approved");
         }
         List<Effect> effects = new ArrayList<>();
         if (stage().filter(SourceStage::needsSource).isEmpty()) {
@@ -106,7 +108,7 @@ public final class SourceSide {
         return switch (stage) {
             case AWAITING, CUT_OVER -> new Accepted(append(Optional.empty()));
             case FOLLOWING, TORN, YIELDED ->
-                new Refused("ERR This set is " + stage.word() + ": only a cut-over opens its writes");
+                new Refused("ERR This set is " + stage.word() + ": only a cut-over makes it writable");
         };
     }
 
@@ -129,7 +131,8 @@ public final class SourceSide {
 
     // ------------------------------------------------------------------ events from the link to the source
 
-    /// Appends a marker stating that the data matches the source at `position`. Also used as a keepalive.
+    /// Records in the replication stream that the data matches the import source at `position`. Also used as a
+    /// keepalive.
     public List<Effect> reached(SourcePosition position) {
         return enter(SourceStage.FOLLOWING, Optional.of(position));
     }

@@ -57,6 +57,6 @@ public enum SourceStage {
                 .filter(stage -> stage.word.equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "marker: wanted a stage of the source that this release knows, got '" + word + "'"));
+                        "marker: expected an import stage that this release supports, got '" + word + "'"));
     }
 }

@@ -8,7 +8,7 @@ public record Upstream(long epoch, String host, int port) {
         IdentifierRules.requireEpoch(epoch);
         IdentifierRules.requireWord("host", host, MAX_HOST_LENGTH);
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("port: wanted 1 to 65535, got " + port);
+            throw new IllegalArgumentException("port: expected 1 to 65535, got " + port);
         }
     }
 

@@ -56,7 +56,7 @@ final class AddressSpace implements AutoCloseable {
     /// @throws MemoryRefusedException if everything is committed already, or the OS refuses
     void openStep() {
         if (isFullyOpen()) {
-            throw new MemoryRefusedException("all " + data.byteSize() + " bytes reserved for data are taken");
+            throw new MemoryRefusedException("all " + data.byteSize() + " bytes reserved for data are in use");
         }
         long length = Math.min(STEP, data.byteSize() - opened);
         open(0, opened, length);

@@ -186,7 +186,7 @@ final class Allocator {
         int slot = c < 0 ? 0 : classes.slotOf(c, unit);
         if (c < 0 || slot * classes.units(c) != unit || table.isFreeSlot(span, slot)) {
             throw new IllegalStateException(
-                    "no piece in use begins at reference " + Integer.toUnsignedString(reference));
+                    "no live allocation starts at reference " + Integer.toUnsignedString(reference));
         }
         return slot;
     }
@@ -254,7 +254,7 @@ final class Allocator {
     boolean isInUse(long at, long length) {
         int span = (int) (at >>> Spans.SHIFT);
         while (span > 0 && table.sizeClass(span) == SpanTable.FREE) {
-            span--; // all but the first span of a run look free
+            span--; // find the start of a multi-span allocation: its other spans are marked FREE
         }
         int c = table.sizeClass(span);
         long offset = at - ((long) span << Spans.SHIFT);
@@ -324,7 +324,7 @@ final class Allocator {
                 }
             }
         }
-        // Skip if the gain is small: emptying even one span takes a pass over all keys.
+        // Skip defragmentation if it would free little memory: emptying even one span takes a pass over all keys.
         if (isThorough && (long) sparseCount * Spans.SIZE < usedBytes >> THOROUGH_FREE_SLOTS_SHIFT) {
             endCompaction();
         }

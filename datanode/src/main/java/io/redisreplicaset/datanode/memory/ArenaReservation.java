@@ -19,7 +19,7 @@ final class ArenaReservation implements Reservation {
             return arena.allocate(bytes, ALIGNMENT);
         } catch (OutOfMemoryError refused) {
             arena.close();
-            throw new MemoryRefusedException("the system refuses " + bytes + " bytes of memory: lower maxmemory");
+            throw new MemoryRefusedException("cannot allocate " + bytes + " bytes of memory: lower maxmemory");
         }
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The Linux system calls for off-heap memory. The constants are the same on x86-64 and ARM.
-@SuppressWarnings("restricted") // the node's launcher and its tests allow native access
+@SuppressWarnings("restricted") // the data node's launcher and the tests enable native access
 final class LinuxMemory {
     private static final int NO_ACCESS = 0;
     private static final int READ_WRITE = 1 | 2;
@@ -48,8 +48,8 @@ final class LinuxMemory {
         CFunction.Result mapped = MMAP.call(0, length, NO_ACCESS, PRIVATE_ANONYMOUS | NO_RESERVE, -1, 0);
         long address = mapped.asLong();
         if (address == -1) {
-            throw new MemoryRefusedException("the system refuses to reserve " + bytes + " bytes of addresses (errno "
-                    + mapped.errno() + "): is there a limit on them (ulimit -v)?");
+            throw new MemoryRefusedException("cannot reserve " + bytes + " bytes of address space (errno "
+                    + mapped.errno() + "): check the virtual memory limit (ulimit -v)");
         }
         long aligned = (address + ALIGNMENT - 1) & -ALIGNMENT;
         MemorySegment segment = MemorySegment.ofAddress(aligned).reinterpret(bytes, owner, _ -> unmap(address, length));
@@ -77,8 +77,8 @@ final class LinuxMemory {
         CFunction.Result opened = MPROTECT.call(pages.address(), pages.byteSize(), READ_WRITE);
         if (opened.asInt() != 0) {
             throw new MemoryRefusedException(
-                    "the system refuses " + pages.byteSize() + " more bytes for data (errno " + opened.errno()
-                            + "): it does not overcommit (vm.overcommit_memory), and all that it grants is taken");
+                    "cannot commit " + pages.byteSize() + " more bytes for data (errno " + opened.errno()
+                            + "): check the kernel's commit limit (vm.overcommit_memory) and ulimit -d");
         }
     }
 
@@ -86,7 +86,7 @@ final class LinuxMemory {
     static void prefault(MemorySegment pages) {
         advise(pages, HUGE_PAGES);
         advise(pages, POPULATE_WRITE);
-        // Otherwise the kernel would rebuild huge pages over parts that are released later.
+        // Turn huge pages off again, or the kernel would rebuild them over parts that are released later.
         advise(pages, NO_HUGE_PAGES);
     }
 

@@ -46,7 +46,7 @@ final class MappedReservation implements Reservation {
     static void requireFitting(int pageSize) {
         if (pageSize > Spans.SIZE) {
             throw new MemoryRefusedException(
-                    "the system's pages have " + pageSize + " bytes; at most " + Spans.SIZE + " are supported");
+                    "the system's page size is " + pageSize + " bytes; at most " + Spans.SIZE + " are supported");
         }
     }
 

@@ -18,11 +18,12 @@ public class Memory implements DataReader, AutoCloseable {
     /// [#reserveForElement] checks for free memory only after this many bytes, because a check per element is too slow.
     private static final long BYTES_BETWEEN_CHECKS = 128 * 1024;
 
-    /// The most that 32-bit references in 8-byte units can address. Address space is free on Linux, so this is the
-    /// default.
+    /// The default size of the reserved address space: the most that 32-bit references in 8-byte units can address.
+    /// Reserving it costs no memory on Linux.
     public static final long DEFAULT_CAPACITY = 32L << 30;
 
-    /// The position of a fixed, initially zeroed area for root references, from which all allocations are reachable.
+    /// The position of a fixed, initially zeroed area that holds the references to the top-level data structures.
+    /// Every allocation is reachable from there.
     public static final long ROOTS = Spans.SIZE / 2;
 
     public static final int ROOTS_LENGTH = Spans.SIZE / 2;
@@ -86,7 +87,7 @@ public class Memory implements DataReader, AutoCloseable {
     static AddressSpace addresses(long capacity) {
         if (capacity > MAX_CAPACITY) {
             throw new MemoryRefusedException(
-                    capacity + " bytes for data are too many: one node holds at most " + MAX_CAPACITY);
+                    capacity + " bytes for data exceed a data node's limit of " + MAX_CAPACITY);
         }
         return new AddressSpace(capacity, Reservation::of);
     }
@@ -105,7 +106,8 @@ public class Memory implements DataReader, AutoCloseable {
         return costsOnlyWhatIsWritten() && limitOfSystem() < LinuxMemory.machineBytes();
     }
 
-    /// True on Linux. On other systems the whole capacity is resident.
+    /// Whether reserved memory uses RAM only once it is written. True on Linux; elsewhere the whole capacity is
+    /// resident.
     public static boolean costsOnlyWhatIsWritten() {
         return Reservation.isMapped();
     }
@@ -278,7 +280,7 @@ public class Memory implements DataReader, AutoCloseable {
         guard = wanted;
     }
 
-    /// See [Guard#affords].
+    /// Whether the data may grow by `bytes` within the process's memory limit. See [Guard#affords].
     public final boolean affords(long bytes) {
         return guard.affords(bytes);
     }
@@ -286,7 +288,7 @@ public class Memory implements DataReader, AutoCloseable {
     /// @throws MemoryRefusedException if growing by `bytes` would exceed the memory limit
     public final void requireAffordable(long bytes) {
         if (!affords(bytes)) {
-            throw new MemoryRefusedException("there is no room for a value of " + bytes + " bytes");
+            throw new MemoryRefusedException("not enough memory for a value of " + bytes + " bytes");
         }
     }
 
@@ -298,9 +300,10 @@ public class Memory implements DataReader, AutoCloseable {
         if (Math.abs(usedBytes() - usedAtLastCheck) + elementBytes < BYTES_BETWEEN_CHECKS) {
             return;
         }
-        // Pass half the size: `prepare` doubles it for fragmentation, which a single allocation does not have.
+        // Pass half the element's size: `prepare` doubles its argument to allow for fragmentation, which a single
+        // allocation does not have.
         if (!affords(elementBytes) || !prepare(BYTES_BETWEEN_CHECKS + elementBytes / 2)) {
-            throw new MemoryRefusedException("there is no room for an element of " + elementBytes + " bytes");
+            throw new MemoryRefusedException("not enough memory for an element of " + elementBytes + " bytes");
         }
         usedAtLastCheck = usedBytes();
     }
@@ -334,7 +337,8 @@ public class Memory implements DataReader, AutoCloseable {
         return data.byteSize();
     }
 
-    /// Ends a command and the validity of its `willWrite` calls. Also frees some memory of a finished snapshot.
+    /// Called after each command. Later writes must call the copy-on-write barrier `willWrite` again. Also frees
+    /// some memory that a finished snapshot held.
     public void endCommand() {
         spans.reclaimSome();
     }
@@ -356,7 +360,8 @@ public class Memory implements DataReader, AutoCloseable {
         return shared.share(reference, data.asSlice(at(reference), length));
     }
 
-    /// Makes a large allocation that no key owns. No snapshot reaches it, so filling it needs no copy-on-write.
+    /// Allocates a large buffer that belongs to no key yet. Snapshots cannot see it, so filling it needs no
+    /// copy-on-write.
     public final SharedBytes allocateDetached(int length) {
         int reference = allocate(length);
         SharedBytes bytes = share(reference, length);
@@ -364,9 +369,9 @@ public class Memory implements DataReader, AutoCloseable {
         return bytes;
     }
 
-    /// Makes the result of [#allocateDetached] part of the data.
+    /// Counts a buffer from [#allocateDetached] as part of the data set, once a key stores it.
     ///
-    /// @return its reference
+    /// @return the allocation's reference
     public final int adopt(SharedBytes bytes) {
         int reference = reference(positionOf(bytes));
         shared.setDetached(reference, false);
@@ -434,7 +439,7 @@ public class Memory implements DataReader, AutoCloseable {
     /// @return a point-in-time view for another thread
     public SnapshotView beginSnapshot(long budget) {
         if (isSnapshotRunning) {
-            throw new IllegalStateException("a snapshot runs");
+            throw new IllegalStateException("a snapshot is already running");
         }
         allocator.beginSnapshot();
         isSnapshotRunning = true;

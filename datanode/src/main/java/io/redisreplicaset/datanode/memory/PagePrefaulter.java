@@ -41,8 +41,8 @@ final class PagePrefaulter {
         to = Math.max(to, from);
         int next = free.nextSetBit(to);
         if (span >= FIRST_SPAN && next >= 0 && next - span <= SPANS) {
-            // Also prefault gaps smaller than a huge page: a snapshot's block copies reuse the gaps that the last one
-            // left.
+            // Prefault free ranges even if they are smaller than a huge page: a snapshot's copy-on-write blocks go into
+            // the small ranges that the previous snapshot freed.
             int stretchEnd = (next / HUGE_PAGE_SPANS + 1) * HUGE_PAGE_SPANS;
             to = next + free.get(next, stretchEnd).nextClearBit(0);
             addresses.prefault((long) next << Spans.SHIFT, (long) (to - next) << Spans.SHIFT);

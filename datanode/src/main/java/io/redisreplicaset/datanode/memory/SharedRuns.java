@@ -23,7 +23,8 @@ final class SharedRuns {
     private final Allocator allocator;
     private final Map<Integer, Run> byReference = new HashMap<>();
 
-    /// One entry for each released handle. I/O threads add to it too.
+    /// The references of allocations whose buffer handles were released, one entry per handle. I/O threads add to
+    /// it too.
     private final Queue<Integer> released = new ConcurrentLinkedQueue<>();
 
     private long detachedBytes;
@@ -57,7 +58,7 @@ final class SharedRuns {
         detachedBytes += (isDetached ? 1 : -1) * allocator.sizeOf(reference);
     }
 
-    /// Forgets the released handles, and passes each run that is now unused to `free`.
+    /// Processes released buffer handles, and passes each allocation that no handle or key uses any more to `free`.
     void collect(IntConsumer free) {
         for (Integer reference = released.poll(); reference != null; reference = released.poll()) {
             Run run = Objects.requireNonNull(byReference.get(reference));

@@ -52,7 +52,7 @@ public final class SnapshotView implements DataReader {
         }
         int image = (int) entry;
         if (image == 0) {
-            throw new IllegalStateException("the snapshot leads to " + at + ", which was free when it began");
+            throw new IllegalStateException("the snapshot references address " + at + ", which was free when it began");
         }
         VarHandle.acquireFence(); // (5) the entry first, then what it leads to
         return ((long) image << CopyOnWriteBlocks.SHIFT) + (at & CopyOnWriteBlocks.SIZE - 1);
@@ -144,8 +144,8 @@ public final class SnapshotView implements DataReader {
     public void prefetch(int[] references, int from, int to) {
         long sum = 0;
         for (int i = from; i < to; i++) {
-            // Snapshots read whole allocations, so fetch the next cache line too. Stay in this span: the next may be
-            // inaccessible.
+            // Prefetch two cache lines, because snapshots read whole allocations. Do not cross the end of the 64 KiB
+            // span: the memory after it may be inaccessible.
             long at = at(references[i]);
             sum += data.get(ValueLayout.JAVA_BYTE, at)
                     + data.get(ValueLayout.JAVA_BYTE, Math.min(at + Memory.CACHE_LINE_BYTES, at | (Spans.SIZE - 1)));

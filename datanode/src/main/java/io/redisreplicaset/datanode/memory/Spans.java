@@ -49,7 +49,7 @@ final class Spans {
         this.table = table;
         this.ahead = new PagePrefaulter(addresses, free);
         openStep();
-        take(0, 1); // span 0 holds the root references
+        take(0, 1); // reserve span 0 for the references to the top-level data structures
     }
 
     private void openStep() {
@@ -117,7 +117,8 @@ final class Spans {
             int first = free.nextSetBit(Math.max(nextGap, lowestFree));
             int end = first < 0 ? opened : free.nextClearBit(first);
             if (end >= opened) {
-                // The free range at the top is not a gap, so wrap around.
+                // The search has reached the free space above the last used span. Wrap around to look for gaps lower
+                // down.
                 nextGap = 0;
                 rounds++;
             } else if (end - first >= length) {
@@ -145,8 +146,8 @@ final class Spans {
             first = findOpenedRun(length, Integer.MAX_VALUE);
         }
         if (first < 0) {
-            throw new MemoryRefusedException("no " + ((long) length << SHIFT) + " bytes in a row are free among the "
-                    + addresses.opened() + " that can be had for data");
+            throw new MemoryRefusedException("no " + ((long) length << SHIFT) + " contiguous bytes are free among the "
+                    + addresses.opened() + " available for data");
         }
         return first;
     }

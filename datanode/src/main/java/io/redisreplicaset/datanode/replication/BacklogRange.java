@@ -7,7 +7,7 @@ public record BacklogRange(long firstOffset, long endOffset) {
     public BacklogRange {
         if (firstOffset < 1 || endOffset < firstOffset - 1) {
             throw new IllegalArgumentException(
-                    "backlog range: wanted 1 <= first <= end + 1, got first " + firstOffset + ", end " + endOffset);
+                    "backlog range: expected 1 <= first <= end + 1, got first " + firstOffset + ", end " + endOffset);
         }
     }
 }

@@ -11,7 +11,8 @@ import io.redisreplicaset.datanode.resp.RespWriter;
 public final class CommitNotice {
     public static final String CAPABILITY = "replicaset-commit";
 
-    /// The REPLCONF option by which a replica asks for notices until the given offset is committed.
+    /// The REPLCONF option with which a replica asks to be sent the master's commit offset until it reaches a given
+    /// value.
     private static final String REQUEST = "replicaset-await";
 
     /// The commit offset of an upstream that has none to report; -1 on the wire.

@@ -10,13 +10,13 @@ public sealed interface PsyncVerdict {
 
     /// Why a partial sync is impossible. The text is logged.
     enum Reason {
-        ASKED_FOR_EVERYTHING("the replica has no history to go on from"),
-        UNKNOWN_HISTORY("the replica's history is neither ours nor the one before it"),
-        PAST_THE_FORK("the replica holds bytes of the history before ours that ours does not have"),
-        NO_BACKLOG("no part of the stream is kept"),
-        FALLEN_BEHIND("the bytes it needs are no longer kept"),
-        AHEAD_OF_US("the replica asks for bytes that were not written yet"),
-        FIELDS_EXPIRED("the bytes it needs tell of fields that expired, which it may not know");
+        ASKED_FOR_EVERYTHING("the replica has no replication ID to resume from"),
+        UNKNOWN_HISTORY("the replica's replication ID matches neither the current nor the previous one"),
+        PAST_THE_FORK("the replica's offset is past the end of the previous replication ID"),
+        NO_BACKLOG("there is no replication backlog"),
+        FALLEN_BEHIND("the requested offset is no longer in the backlog"),
+        AHEAD_OF_US("the requested offset is ahead of this node"),
+        FIELDS_EXPIRED("the requested range uses hash field TTLs, which the replica may not support");
 
         private final String sentence;
 

@@ -19,11 +19,11 @@ public record ReplicationHistory(ReplicationId id, Optional<ReplicationId> id2, 
     public ReplicationHistory {
         if (id2.isPresent() ? secondOffset < 1 : secondOffset != NO_SECOND_OFFSET) {
             throw new IllegalArgumentException(
-                    "second offset: wanted " + (id2.isPresent() ? "1 or more" : "-1") + ", got " + secondOffset);
+                    "second offset: expected " + (id2.isPresent() ? "1 or more" : "-1") + ", got " + secondOffset);
         }
     }
 
-    /// Creates a history without a previous replication id.
+    /// Creates the state of a new replication stream, which has no secondary replication ID.
     public static ReplicationHistory startingWith(ReplicationId id) {
         return new ReplicationHistory(id, Optional.empty(), NO_SECOND_OFFSET);
     }

@@ -8,7 +8,7 @@ public record ReplicationId(String hex) {
 
     public ReplicationId {
         if (!isWellFormed(hex)) {
-            throw new IllegalArgumentException("replication id: wanted 40 hex digits, got '" + hex + "'");
+            throw new IllegalArgumentException("replication id: expected 40 hex digits, got '" + hex + "'");
         }
         hex = hex.toLowerCase(Locale.ROOT);
     }

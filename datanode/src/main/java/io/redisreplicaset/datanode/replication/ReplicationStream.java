@@ -68,7 +68,9 @@ public final class ReplicationStream implements ByteSink {
         capacity(capacityBytes);
     }
 
-    /// @param listener runs before an append adds a block; it may close cursors
+    /// Registers a callback that runs before the backlog allocates another block.
+    ///
+    /// @param listener may close the cursors of replicas
     public void beforeGrowth(Runnable listener) {
         beforeGrowth = listener;
     }
@@ -165,8 +167,8 @@ public final class ReplicationStream implements ByteSink {
         trim();
     }
 
-    /// Appends a large value by reference. The part that stays in the backlog is copied, or the backlog would pin the
-    /// whole value after every replica has received it.
+    /// Appends a large value without copying it, except for the last `capacityBytes`, which stay in the backlog. A
+    /// reference there would keep the whole value in memory after every replica has received it.
     @Override
     public void append(SharedBytes bytes) {
         requireBacklog();
@@ -183,7 +185,7 @@ public final class ReplicationStream implements ByteSink {
 
     private void requireBacklog() {
         if (!hasBacklog) {
-            throw new IllegalStateException("appended to a stream that is not kept");
+            throw new IllegalStateException("cannot append: the replication backlog is disabled");
         }
     }
 
@@ -224,7 +226,7 @@ public final class ReplicationStream implements ByteSink {
     public Cursor cursorAt(long fromOffset) {
         if (fromOffset < firstOffset() || fromOffset > offset + 1) {
             throw new IllegalArgumentException(
-                    "cursor: wanted " + firstOffset() + " to " + (offset + 1) + ", got " + fromOffset);
+                    "cursor: expected " + firstOffset() + " to " + (offset + 1) + ", got " + fromOffset);
         }
         return new Cursor(fromOffset);
     }
@@ -237,7 +239,8 @@ public final class ReplicationStream implements ByteSink {
         private Cursor(long fromOffset) {
             nextOffset = fromOffset;
             if (head == null) {
-                // Add a block for the cursor to pin, so that later appends are not trimmed before it reads them.
+                // The backlog is empty. Give this cursor a block to hold, so that later appends are not freed before it
+                // reads them.
                 addBlock(MIN_BLOCK_BYTES);
             }
             Block candidate = head;

@@ -17,7 +17,7 @@ public sealed interface SnapshotFraming {
     record OfLength(long bytes) implements SnapshotFraming {
         public OfLength {
             if (bytes < 0) {
-                throw new IllegalArgumentException("snapshot length: wanted 0 or more, got " + bytes);
+                throw new IllegalArgumentException("snapshot length: expected 0 or more, got " + bytes);
             }
         }
 
@@ -32,7 +32,7 @@ public sealed interface SnapshotFraming {
         public UntilMark {
             if (mark.length() != MARK_BYTES) {
                 throw new IllegalArgumentException(
-                        "end mark: wanted " + MARK_BYTES + " bytes, got " + mark.length() + ": '" + mark + "'");
+                        "end mark: expected " + MARK_BYTES + " bytes, got " + mark.length() + ": '" + mark + "'");
             }
         }
 

@@ -44,7 +44,7 @@ public final class MapWriter {
         reply.raw(bytes);
     }
 
-    /// Puts the count before the fields.
+    /// Finishes the map by inserting its RESP header, with the field count, before the fields.
     public void end() {
         reply.insertMapHeader(mark, fields);
     }

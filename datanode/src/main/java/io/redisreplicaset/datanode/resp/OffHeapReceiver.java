@@ -36,7 +36,7 @@ final class OffHeapReceiver {
         return missingBytes > 0 && arguments.getLast().content() != null ? missingBytes : 0;
     }
 
-    /// Starts an argument whose prefix is `buffer[from, to)`.
+    /// Starts receiving a large argument off-heap. `buffer[from, to)` holds the bytes of it that have already arrived.
     void begin(int index, int length, byte[] buffer, int from, int to) {
         boolean isRefused = !arguments.isEmpty() && arguments.getLast().content() == null;
         SharedBytes content = isRefused ? null : source.allocate(length);

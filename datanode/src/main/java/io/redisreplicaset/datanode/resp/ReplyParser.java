@@ -163,7 +163,7 @@ public final class ReplyParser {
 
     private static RespValue absent(String rest) {
         if (!rest.isEmpty()) {
-            throw new RespProtocolException("expected nothing behind '_', got '" + rest + "'");
+            throw new RespProtocolException("expected nothing after '_', got '" + rest + "'");
         }
         return new RespValue.Absent();
     }

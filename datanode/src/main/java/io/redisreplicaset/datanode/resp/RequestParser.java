@@ -15,7 +15,8 @@ import java.util.List;
 /// A parser with a [SharedBytes.Source] keeps large arguments out of the caller's buffer. That caller offers all new
 /// bytes to [#divert] first, and calls [#reset] when the connection ends.
 public final class RequestParser {
-    /// The command's name and its subcommand or first key always stay in the buffer.
+    /// The first argument index that may be stored off-heap. The command name and its subcommand or first key
+    /// always stay in the query buffer.
     private static final int FIRST_OFF_HEAP_INDEX = 2;
 
     /// The argument array capacity retained between pipelined requests.
@@ -45,7 +46,7 @@ public final class RequestParser {
     private final OffHeapReceiver offHeap;
     private final int minOffHeapBytes;
 
-    /// Bytes of the current argument that bypass the caller's buffer.
+    /// How many bytes of the current large argument go directly to off-heap memory instead of the query buffer.
     private int divertedLength;
 
     public RequestParser() {
@@ -84,9 +85,10 @@ public final class RequestParser {
         return argument.length() - (argument.index() == relativeCount ? offHeap.missingBytes() : 0);
     }
 
-    /// Writes the unparsed input `buffer[0, to)` as it arrived, with the diverted bytes in their places.
+    /// Writes the unparsed input `buffer[0, to)` as the client sent it, reinserting argument bytes that were stored
+    /// off-heap.
     ///
-    /// @return false if some of those were discarded
+    /// @return false if some of those bytes were discarded for lack of memory
     public boolean writeUnparsed(byte[] buffer, int to, ByteSink sink) {
         int written = 0;
         for (OffHeapArgument argument : isInArray ? offHeap.arguments() : List.<OffHeapArgument>of()) {
@@ -102,7 +104,8 @@ public final class RequestParser {
         return true;
     }
 
-    /// Bounds that depend on configuration and on the client.
+    /// Sets the maximum bulk string length, and whether the client is exempt from the limits for unauthenticated
+    /// clients.
     public void limits(long bulkBytes, boolean authenticated) {
         this.maxBulkBytes = bulkBytes;
         this.isAuthenticated = authenticated;
@@ -234,7 +237,8 @@ public final class RequestParser {
         return true;
     }
 
-    // Offsets are kept relative to the request while it is incomplete: the caller may move its bytes.
+    // The arguments parsed so far. Their offsets are relative to the request's start, because the caller may move an
+    // incomplete request within its buffer.
     private int relativeCount;
     private int[] relativeOffsets = new int[8];
     private int[] relativeLengths = new int[8];

@@ -7,7 +7,7 @@ public final class RespOverflowException extends RuntimeException {
     private final long wantedBytes;
 
     RespOverflowException(long wantedBytes, int maxBytes) {
-        super("wanted " + wantedBytes + " bytes, may have " + maxBytes, null, false, false);
+        super("the reply needs " + wantedBytes + " bytes, but the limit is " + maxBytes, null, false, false);
         this.wantedBytes = wantedBytes;
     }
 

@@ -42,7 +42,7 @@ public final class RespWriter {
     private int length;
     private int protocol = 2;
 
-    /// Null in a writer whose output is read from [#buffer], which therefore copies large values.
+    /// Large values that the output references instead of copying. Null if this writer copies them into [#buffer].
     private @Nullable Splices splices;
 
     public RespWriter() {
@@ -80,7 +80,7 @@ public final class RespWriter {
         splices = new Splices();
     }
 
-    /// [#length] plus the large values that it refers to.
+    /// The total output size: [#length] plus the large values that are referenced instead of copied.
     public long totalBytes() {
         return length + (splices == null ? 0 : splices.bytes());
     }
@@ -479,7 +479,8 @@ public final class RespWriter {
                 ? Math.min(maxBytes, Math.max(needed, buffer.length * 2L))
                 : Math.min(MAX_BYTES, needed + SPARE_BYTES);
         if (!hasHeap.test(wanted)) {
-            // Grow less, but not in small steps: on a nearly full heap each step costs a full GC.
+            // The heap cannot hold a doubled buffer, so grow by less. Avoid small steps: on a nearly full heap each
+            // costs a full GC.
             wanted = Math.min(wanted, needed + Math.max(SPARE_BYTES, needed / 4));
             if (needed > smallEnd && !hasHeap.test(wanted)) {
                 throw new RespOverflowException(needed, buffer.length);

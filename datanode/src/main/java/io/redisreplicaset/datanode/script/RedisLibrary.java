@@ -173,7 +173,7 @@ final class RedisLibrary {
         return Request.of(words);
     }
 
-    /// Charges the meter for copying the string arguments into one request. A repeated string is charged each time.
+    /// Counts the copies of a `redis.call`'s string arguments against the script's memory limit, once per occurrence.
     private static void chargeStrings(Call call) {
         long bytes = 0;
         for (int i = 1; i <= call.count(); i++) {

@@ -86,7 +86,8 @@ final class Registration {
         return new LibraryFunction(keptName(name, meter), description, flags, body);
     }
 
-    /// Charges the meter twice for the name, which is stored both as given and in lower case.
+    /// Converts a function's name, and counts it twice against the memory limit: it is stored as given and in lower
+    /// case.
     private static String keptName(LuaString name, Meter meter) {
         meter.charge(2L * name.length());
         return name.latin();

@@ -86,7 +86,8 @@ final class ReplyWriter {
         }
     }
 
-    /// Charges the meter for a long line. Short lines are never rejected, because the script has already run.
+    /// Counts a long status or error line against the script's memory limit. Short lines are exempt, so that a
+    /// script that has already run can always reply.
     private LuaString metered(LuaString line) {
         if (line.length() > LuaString.EXCERPT_BYTES) {
             meter.charge((long) COPIES_PER_LINE * line.length());

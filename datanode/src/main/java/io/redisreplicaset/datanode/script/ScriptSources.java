@@ -17,7 +17,7 @@ public final class ScriptSources {
     public static final int MAX_SCRIPT_BYTES = 256 * 1024;
     public static final int MAX_BYTES = 2 * 1024 * 1024;
 
-    /// Counted for each script on top of its text, which also bounds their number.
+    /// The fixed overhead added to each script's size, so that the byte limit also bounds the number of scripts.
     private static final int ENTRY_BYTES = 512;
 
     /// One script. `isLoaded` is true after SCRIPT LOAD, and false if only EVAL has sent it.
@@ -30,7 +30,7 @@ public final class ScriptSources {
             this.isLoaded = isLoaded;
         }
 
-        /// Not a copy: the caller must not change it.
+        /// The script's source code. The array is shared, so the caller must not modify it.
         public byte[] text() {
             return text;
         }
@@ -53,7 +53,7 @@ public final class ScriptSources {
         return byDigest.get(Ascii.lowerCase(digest));
     }
 
-    /// Whether [#add] would change anything. A script from EVAL never displaces a loaded one.
+    /// Whether [#add] would change anything. A script from EVAL never evicts one from SCRIPT LOAD.
     public boolean accepts(String digest, Source source) {
         Source known = byDigest.get(digest);
         if (known != null) {
@@ -93,7 +93,7 @@ public final class ScriptSources {
         loadedBytes += source.isLoaded ? sign * source.bytes() : 0;
     }
 
-    /// Adding these in order to an empty instance makes an equal one.
+    /// All scripts, oldest first. Adding them in this order to an empty instance reproduces this one.
     public Collection<Source> all() {
         return Collections.unmodifiableCollection(byDigest.values());
     }

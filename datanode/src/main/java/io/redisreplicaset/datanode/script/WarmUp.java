@@ -26,7 +26,7 @@ public final class WarmUp {
 
     private WarmUp() {}
 
-    /// Returns the script's reply.
+    /// Runs a sample Lua script against a stub server, and returns its RESP reply.
     public static byte[] run() {
         NoServer server = new NoServer();
         ScriptEngine engine = new ScriptEngine(server, (_, _) -> {}, REPLY_BYTES);

@@ -47,8 +47,9 @@ final class AofCommitReader {
             return checked(at, offset);
         }
         if (!replicationId.isEmpty() && line.indexOf(0) >= 0) {
-            // Reject zeros now: they may have overwritten the commit record whose checksum would detect them.
-            throw new AofFormatException(offset, "an annotation of text", "zeros");
+            // Reject an annotation with zero bytes at once: the zeros may have overwritten the checksum line that would
+            // otherwise reveal the corruption.
+            throw new AofFormatException(offset, "a text annotation", "zeros");
         }
         if (line.startsWith(WriteHeader.WORD)) {
             headerLine = line;
@@ -83,7 +84,7 @@ final class AofCommitReader {
     private static Matcher require(Pattern form, String line, long offset) throws AofFormatException {
         Matcher matcher = form.matcher(line);
         if (!matcher.matches()) {
-            throw new AofFormatException(offset, "a place in the history", "'" + line.strip() + "'");
+            throw new AofFormatException(offset, "a replication ID or offset annotation", "'" + line.strip() + "'");
         }
         return matcher;
     }
@@ -92,13 +93,13 @@ final class AofCommitReader {
         return lastWriteHadHeader;
     }
 
-    /// Whether the current write ends after this offset, according to its header.
+    /// Whether the batch of commands being read extends past this file offset, according to its `#RRS-WRITE` header.
     boolean writeEndsAfter(long offset) {
         WriteHeader header = WriteHeader.parse(headerLine, headerOffset);
         return header != null && headerOffset + headerLine.length() + header.bytes() > offset;
     }
 
-    /// Whether the file has commit records from the current position on.
+    /// Whether the rest of the file is expected to have `#RRS-AT` checksum lines. An AOF written by Redis has none.
     boolean hasCommitRecords() {
         return !replicationId.isEmpty();
     }

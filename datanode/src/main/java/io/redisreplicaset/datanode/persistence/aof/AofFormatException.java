@@ -9,6 +9,6 @@ public final class AofFormatException extends Exception {
     }
 
     AofFormatException(long offset, String wanted, String got) {
-        this("at offset " + offset + ": wanted " + wanted + ", got " + got);
+        this("at offset " + offset + ": expected " + wanted + ", got " + got);
     }
 }

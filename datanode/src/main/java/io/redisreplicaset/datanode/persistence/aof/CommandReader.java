@@ -41,7 +41,8 @@ public final class CommandReader {
     /// Bytes of the current command that went off the heap instead of into the buffer.
     private long divertedBytes;
 
-    /// Searches the current command's off-heap bytes for a commit record; null if there are none.
+    /// Searches the current command's large arguments for a checksum line, which reveals a corrupt length. Null
+    /// until such an argument arrives.
     private @Nullable AofCommitSearch divertedSearch;
 
     private long completeOffset;
@@ -150,7 +151,7 @@ public final class CommandReader {
             lineEnd++;
         }
         if (lineEnd - at > RespLimits.MAX_LINE_BYTES) {
-            throw new AofFormatException(offset, "an annotation that ends", lineEnd - at + " bytes of it");
+            throw new AofFormatException(offset, "a newline after the annotation", lineEnd - at + " bytes without one");
         }
         if (lineEnd == end) {
             return false;
@@ -180,12 +181,12 @@ public final class CommandReader {
     ///     write
     public void endOfBytes() throws AofFormatException {
         if (!seals.writeEndsAfter(fileBytes) && isSealInIncompleteCommand()) {
-            throw new AofFormatException(offset, "the end of what begins there", "a checksum line inside of it");
+            throw new AofFormatException(offset, "a complete command", "a checksum line inside the command");
         }
     }
 
-    /// Searches off-heap argument bytes for a commit record as they arrive: with a corrupt length they may be too many
-    /// to keep.
+    /// Searches a large argument for a checksum line, which would reveal that its length is corrupt. It is searched
+    /// as it arrives, because with a corrupt length it may be too large to keep.
     private void searchDiverted(byte[] block, int count) {
         if (seals.hasCommitRecords() && !seals.writeEndsAfter(fileBytes)) {
             divertedSearch = divertedSearch == null ? searchBuffer() : divertedSearch;
@@ -226,7 +227,7 @@ public final class CommandReader {
         return completeOffset;
     }
 
-    /// The file offset after the last commit record; without one, the offset of the first command.
+    /// The file offset after the last verified checksum line; without one, the offset of the first command.
     public long committedOffset() {
         return committedOffset;
     }

@@ -31,7 +31,9 @@ public record Manifest(Optional<Part> base, List<Part> increments, List<Part> re
         return Stream.concat(base.stream(), increments.stream()).toList();
     }
 
-    /// @param stem `appendfilename`
+    /// Names the base file that the next AOF rewrite creates.
+    ///
+    /// @param stem the `appendfilename` setting
     public Part nextBase(String stem, boolean isSnapshot) {
         long sequence = base.map(Part::sequence).orElse(0L) + 1;
         return new Part(stem + "." + sequence + (isSnapshot ? ".base.rdb" : ".base.aof"), sequence);
@@ -51,6 +53,8 @@ public record Manifest(Optional<Part> base, List<Part> increments, List<Part> re
                 base, Stream.concat(increments.stream(), Stream.of(increment)).toList(), replaced);
     }
 
+    /// Returns the manifest after an AOF rewrite, with the superseded files marked for deletion.
+    ///
     /// @param kept the incremental files started at or after the new base's snapshot
     public Manifest rebasedOn(Part newBase, List<Part> kept) {
         Stream<Part> needless = parts().reversed().stream().filter(part -> !kept.contains(part));

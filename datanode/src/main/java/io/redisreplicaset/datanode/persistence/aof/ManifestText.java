@@ -61,10 +61,10 @@ public final class ManifestText {
         }
         Manifest manifest = new Manifest(read.base, read.increments, read.replaced);
         if (manifest.parts().isEmpty()) {
-            throw read.refusal("Found an empty AOF manifest", "a base or an increment", "the end");
+            throw read.refusal("Found an empty AOF manifest", "a base or incremental file", "the end");
         }
         if (!text.endsWith("\n")) {
-            throw read.refusal(INVALID, "a line that ends", "the end of the file");
+            throw read.refusal(INVALID, "a newline", "the end of the file");
         }
         return manifest;
     }
@@ -78,7 +78,7 @@ public final class ManifestText {
         String name = values.getOrDefault("file", "");
         String sequence = values.getOrDefault("seq", "");
         if (!name.matches("[^/\\\\\\x00]+") || !sequence.matches("[1-9]\\d{0,17}") || !values.containsKey("type")) {
-            throw refusal(INVALID, "a file without a folder, seq and type", "'" + line + "'");
+            throw refusal(INVALID, "file (a name without a directory), seq and type", "'" + line + "'");
         }
         add(new Part(name, Long.parseLong(sequence)), values.getOrDefault("type", ""));
     }
@@ -94,7 +94,7 @@ public final class ManifestText {
         try {
             words = QuotedWords.split(line);
         } catch (IllegalArgumentException _) {
-            throw refusal(INVALID, "quotes that are closed", "'" + line + "'");
+            throw refusal(INVALID, "balanced quotes", "'" + line + "'");
         }
         if (words.size() % 2 != 0) {
             throw refusal(INVALID, "a value for each key", "'" + line + "'");
@@ -122,9 +122,10 @@ public final class ManifestText {
                 increments.add(part);
             }
             case "h" -> {
-                // Type h never follows an incremental file. Reject it, since one flipped bit turns i into h.
+                // Reject a superseded file (type h) after an incremental one (type i). Valid manifests never have that
+                // order, and one flipped bit turns i into h, which would drop a file's data.
                 if (!increments.isEmpty()) {
-                    throw refusal(INVALID, "replaced parts before the increments", part.name() + " behind them");
+                    throw refusal(INVALID, "type h files before type i files", part.name() + " after them");
                 }
                 replaced.add(part);
             }
@@ -133,6 +134,6 @@ public final class ManifestText {
     }
 
     private AofFormatException refusal(String phrase, String wanted, Object got) {
-        return new AofFormatException(phrase + " in line " + lineNumber + ": wanted " + wanted + ", got " + got);
+        return new AofFormatException(phrase + " in line " + lineNumber + ": expected " + wanted + ", got " + got);
     }
 }

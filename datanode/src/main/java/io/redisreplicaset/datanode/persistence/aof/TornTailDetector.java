@@ -32,7 +32,7 @@ public final class TornTailDetector {
     private long zeros;
     private boolean hasBlankSector;
 
-    /// @param validOffset the file offset just after `seal`, where the fed bytes start
+    /// @param validOffset the file offset just after the AOF's last valid checksum line, where the input starts
     TornTailDetector(AofCommitRecord seal, long validOffset) {
         this.validOffset = validOffset;
         this.syncsEachWrite = seal.holdsAllAcks();
@@ -48,7 +48,8 @@ public final class TornTailDetector {
     }
 
     private void noteZeros(byte next) {
-        // Only annotations precede a header, so the header is missing. Assume that the write ends with this sector.
+        // Zeros or a command appear before the `#RRS-WRITE` header that gives the write's length, so the header was
+        // lost. Assume that the write ends with this sector.
         if (endOffset == NONE && (next == 0 || (isAtLineStart && next != '#'))) {
             endOffset = Math.ceilDiv(offset, SECTOR_BYTES) * SECTOR_BYTES;
         }
@@ -93,7 +94,8 @@ public final class TornTailDetector {
         if (wasSynced || (syncsEachWrite && offset > endOffset)) {
             return false;
         }
-        // Require two extra zeros: a value may itself contain zeroed sectors, and one extra zero may be a flipped bit.
+        // The write is torn if it is short, or has a zeroed sector and at least two more zero bytes than its header
+        // declares. A value may itself contain zeroed sectors, and one extra zero may be a flipped bit.
         return offset < endOffset || (hasBlankSector && zeros > header.zeros() + 1);
     }
 }

@@ -44,9 +44,9 @@ public final class AofDirectory {
     private volatile long bytes;
     private volatile long baseBytes;
 
-    /// @param parent `dir`
-    /// @param name `appenddirname`
-    /// @param stem `appendfilename`
+    /// @param parent the `dir` setting
+    /// @param name the `appenddirname` setting
+    /// @param stem the `appendfilename` setting
     public AofDirectory(Volume volume, String parent, String name, String stem) {
         this.volume = volume;
         this.parent = Path.of(parent).toAbsolutePath();
@@ -164,7 +164,7 @@ public final class AofDirectory {
             rotate(null);
             return;
         }
-        // The previous process may have been killed between a rename and the directory's fsync.
+        // Fsync the directories: the previous process may have been killed after a rename but before its fsync.
         syncDirectories();
         Path last = directory.resolve(manifest.increments().getLast().name());
         increment = open(last, Files.size(last));
@@ -267,7 +267,8 @@ public final class AofDirectory {
     /// Removes the parts that a newer base has replaced.
     public void removeReplaced() throws IOException {
         if (!manifest.replaced().isEmpty()) {
-            // If the last directory fsync failed, a crash could restore the old manifest, which needs these files.
+            // Fsync the directory before deleting. If its last fsync failed, a crash could restore the old manifest,
+            // which needs the superseded files.
             volume.syncDirectory(directory);
             for (Part part : manifest.replaced()) {
                 volume.remove(directory.resolve(part.name()));
@@ -289,7 +290,8 @@ public final class AofDirectory {
         try {
             volume.remove(unlisted);
         } catch (IOException stays) {
-            // The leftover file only wastes space until its name is reused.
+            // Ignore the failure: the manifest does not list the file, so it only wastes space until its name is
+            // reused.
         }
     }
 

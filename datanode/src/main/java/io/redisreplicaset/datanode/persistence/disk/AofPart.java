@@ -57,7 +57,7 @@ public record AofPart(Path directory, String name, long bytes, long writtenBytes
         ByteBuffer rest = ByteBuffer.wrap(bytes);
         while (rest.hasRemaining()) {
             if (file.read(rest, from + rest.position()) < 0) {
-                throw new IOException("it has become shorter while it was read");
+                throw new IOException("the file was truncated while being read");
             }
         }
         return bytes;

@@ -31,7 +31,7 @@ public final class BackgroundSnapshotFile {
     private final Listener listener;
     private final AtomicLong queuedBytes = new AtomicLong();
 
-    /// Main thread only.
+    /// Whether the file was committed, failed or discarded, after which the listener is not called. Main thread only.
     private boolean isOver;
 
     private String refusal = "";
@@ -42,7 +42,7 @@ public final class BackgroundSnapshotFile {
     /// Set by `discard`, so that the disk thread skips the queued writes.
     private volatile boolean isDiscarded;
 
-    /// Disk thread only.
+    /// The temporary file being written; null before it is created and after it is finished. Disk thread only.
     private @Nullable SnapshotFile file;
 
     private boolean isBroken;

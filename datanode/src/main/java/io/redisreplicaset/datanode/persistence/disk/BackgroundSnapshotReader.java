@@ -27,7 +27,7 @@ public final class BackgroundSnapshotReader implements SnapshotBlocks {
     /// Reusable buffers. Queued blocks live long enough to be tenured, so allocating new ones would cause full GCs.
     private final BlockingQueue<byte[]> spare = new ArrayBlockingQueue<>(MAX_BLOCKS_AHEAD);
 
-    /// Main thread only.
+    /// Whether a read-ahead task is queued or running on the disk thread. Main thread only.
     private boolean isFilling;
 
     private byte[] lent = new byte[0];

@@ -61,7 +61,7 @@ public final class DiskThread implements DiskWorker {
             switch (failed.getCause()) {
                 case IOException refused -> throw refused;
                 case RuntimeException fault -> throw fault;
-                case null, default -> throw new IllegalStateException("the disk's thread met a fault", failed);
+                case null, default -> throw new IllegalStateException("unexpected error on the disk thread", failed);
             }
         }
     }

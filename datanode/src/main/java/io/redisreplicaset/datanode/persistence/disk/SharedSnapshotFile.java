@@ -53,7 +53,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
 
     private int readers;
 
-    /// Snapshot thread only.
+    /// The temporary RDB file being written, or null. Snapshot thread only.
     private @Nullable SnapshotFile file;
 
     SharedSnapshotFile(SnapshotDisk disk, Path directory, Path memoryDirectory) {
@@ -140,11 +140,13 @@ public final class SharedSnapshotFile implements SnapshotTarget {
     private SnapshotFile opened() {
         SnapshotFile open = file;
         if (open == null) {
-            throw new IllegalStateException("the snapshot was not begun, or is over");
+            throw new IllegalStateException("the snapshot file is not open");
         }
         return open;
     }
 
+    /// After a disk error, moves the RDB to tmpfs so that running full syncs can finish.
+    ///
     /// @throws IOException the given error, if no replica is reading or the snapshot is too large for memory
     private void fallBackToMemory(IOException refused) throws IOException {
         boolean isInMemory = refusal != null;
@@ -247,7 +249,7 @@ public final class SharedSnapshotFile implements SnapshotTarget {
         while (open != null && into.readableBytes() < count) {
             int read = into.writeBytes(open, from + into.readableBytes(), count - into.readableBytes());
             if (read < 0) {
-                throw new IOException("the snapshot for replicas ends at " + (from + into.readableBytes()) + ", wanted "
+                throw new IOException("the snapshot for replicas ends at " + (from + into.readableBytes()) + ", expected "
                         + length + " bytes");
             }
         }

@@ -126,13 +126,13 @@ public final class SnapshotDisk {
         return true;
     }
 
-    /// Runs on the disk thread.
+    /// Creates the temporary file of a background snapshot and releases its queue slot. Runs on the disk thread.
     SnapshotFile create(String directory, String fileName) throws IOException {
         filesAhead.decrementAndGet();
         return open(absolute(directory), fileName);
     }
 
-    /// Must run on a thread that may block on disk I/O.
+    /// Creates a temporary file that replaces `fileName` when committed. Blocks on disk I/O.
     SnapshotFile open(Path directory, String fileName) throws IOException {
         // Use a unique name: an aborted snapshot's file may still exist when the next one starts.
         Path temporary = directory.resolve(temporaryName());

@@ -104,14 +104,14 @@ public final class SnapshotFile {
         try {
             volume.syncDirectory(directoryOf(target));
         } catch (IOException refused) {
-            throw new IOException("can't fsync the folder of " + target + ": " + DiskErrorText.of(refused), refused);
+            throw new IOException("can't fsync the directory of " + target + ": " + DiskErrorText.of(refused), refused);
         }
     }
 
     private static Path directoryOf(Path file) {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null) {
-            throw new IllegalArgumentException("wanted a file in a folder, got " + file);
+            throw new IllegalArgumentException("expected a file in a directory, got " + file);
         }
         return directory;
     }

@@ -106,7 +106,7 @@ public final class SnapshotTail {
                 position += count;
             }
         } catch (OutOfMemoryError full) {
-            failure = "there is no room for a part of the snapshot for replicas: " + full.getMessage();
+            failure = "not enough memory to buffer the snapshot for replicas: " + full.getMessage();
         }
         return blocks;
     }

@@ -19,7 +19,7 @@ public final class SnapshotThreads implements SnapshotExecutor {
     private final Semaphore finishedJobs = new Semaphore(0);
     private final AtomicInteger threads = new AtomicInteger();
 
-    /// Used only by the thread that holds the lock.
+    /// Limits how much CPU time the running snapshot job yields. Guarded by `jobLock`.
     private final YieldBudget yieldBudget = new YieldBudget(System.nanoTime());
 
     @Override
@@ -58,7 +58,8 @@ public final class SnapshotThreads implements SnapshotExecutor {
     @Override
     public void await(long nanos) throws IOException {
         try {
-            // A stale permit from an earlier job only makes the caller check again.
+            // Wait for a job to finish. A permit left by an earlier job ends the wait early, and the caller then checks
+            // again.
             boolean _ = finishedJobs.tryAcquire(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.persistence.rdb;
 
-/// A sequential reader over the bytes of an [CompactEncodingReader]. Every length is bounds-checked before use.
+/// Reads the bytes of a listpack, ziplist, zipmap or intset for a [CompactEncodingReader], with bounds checks.
 final class CheckedByteReader {
     private final byte[] array;
     private final int start;
@@ -19,12 +19,12 @@ final class CheckedByteReader {
 
     private void require(int bytes) throws RdbFormatException {
         if (bytes < 0 || bytes > end - at) {
-            throw corrupt("" + Integer.toUnsignedLong(bytes) + " more bytes", "the end of the row");
+            throw corrupt("" + Integer.toUnsignedLong(bytes) + " more bytes", "the end of the value");
         }
     }
 
     RdbFormatException corrupt(String wanted, String got) {
-        return new RdbFormatException(endOffset, wanted + " at byte " + (at - start) + " of a packed value", got);
+        return new RdbFormatException(endOffset, wanted + " at byte " + (at - start) + " of a compactly encoded value", got);
     }
 
     /// How many bytes were read.
@@ -48,7 +48,7 @@ final class CheckedByteReader {
     /// Rejects trailing bytes after the last element.
     void requireEnd() throws RdbFormatException {
         if (at != end) {
-            throw corrupt("the end of the row", (end - at) + " more bytes");
+            throw corrupt("the end of the value", (end - at) + " more bytes");
         }
     }
 

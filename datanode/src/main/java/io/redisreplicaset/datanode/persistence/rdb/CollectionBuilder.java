@@ -140,7 +140,7 @@ public abstract class CollectionBuilder implements RdbVisitor.Elements {
 
         @Override
         public void time(long unixMillis) {
-            hash.requireRoom(pairBytes); // setting a TTL copies the field's record
+            hash.requireRoom(pairBytes); // setting a TTL reallocates the field and its value
             hash.expire(field, 0, field.length, unixMillis);
         }
     }

@@ -19,7 +19,7 @@ final class CompactEncodingFormat {
 
     static double number(double score, RdbInput in) throws RdbFormatException {
         if (Double.isNaN(score)) {
-            throw new RdbFormatException(in.offset(), "a score", "what is not a number");
+            throw new RdbFormatException(in.offset(), "a score", "NaN");
         }
         return score;
     }
@@ -52,7 +52,7 @@ final class CompactEncodingFormat {
                     continue;
                 }
                 if (!reader.next(element)) {
-                    throw bytes.corrupt("a score or a value for each element", "the end of the row");
+                    throw bytes.corrupt("a score or a value for each element", "the end of the value");
                 }
                 if (kind == RdbVisitor.Kind.HASH) {
                     sink.next(element);

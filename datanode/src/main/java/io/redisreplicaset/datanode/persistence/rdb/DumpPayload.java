@@ -18,8 +18,9 @@ public final class DumpPayload {
     /// Version and checksum.
     static final int FOOTER_BYTES = VERSION_BYTES + Long.BYTES;
 
-    /// The newest type before RDB version 11. A Redis 7.0 replica receives RESTORE payloads verbatim and must
-    /// understand them. Hashes with field TTLs are exempt: no such replica is attached while they exist.
+    /// The newest RDB type that RESTORE accepts in a payload of version 10 or lower. A Redis 7.0 replica receives
+    /// RESTORE payloads verbatim and must understand them. Hashes with field TTLs are exempt: no such replica is
+    /// attached while they exist.
     private static final RdbType NEWEST_TYPE = RdbType.STREAM_LISTPACKS_2;
 
     /// The read chunk size. Chunking avoids a second heap copy of a long string.

@@ -66,7 +66,7 @@ final class EntryRecord implements RdbRecord {
             if (found == null) {
                 throw new RdbFormatException(
                         typeOffset,
-                        "a value of a type that this release holds (" + ValueFormats.SUPPORTED_TYPES + ")",
+                        "a supported value type (" + ValueFormats.SUPPORTED_TYPES + ")",
                         "key '" + shownKey() + "' of database " + database + ", a " + type.typeName() + " (type "
                                 + type.number() + ")");
             }

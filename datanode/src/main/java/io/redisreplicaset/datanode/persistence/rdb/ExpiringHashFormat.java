@@ -55,7 +55,7 @@ final class ExpiringHashFormat {
     /// Passes the last field's expiry time, if any, to the visitor.
     private static void emitExpiry(long time, Elements hearer, RdbInput in) throws RdbFormatException {
         if (time < 0 || time > LATEST) {
-            throw new RdbFormatException(in.offset(), "a time of 48 bits at most", Long.toUnsignedString(time));
+            throw new RdbFormatException(in.offset(), "an expiry time of at most 48 bits", Long.toUnsignedString(time));
         }
         if (time != HashValue.NO_TTL) {
             hearer.time(time);
@@ -133,11 +133,11 @@ final class ExpiringHashFormat {
             while (listpack.next(element)) {
                 hearer.next(element);
                 if (!listpack.next(element)) {
-                    throw bytes.corrupt("a value for each field", "the end of the row");
+                    throw bytes.corrupt("a value for each field", "the end of the listpack");
                 }
                 hearer.next(element);
                 if (!listpack.next(element) || !element.isNumber()) {
-                    throw bytes.corrupt("a time behind each value", "something else");
+                    throw bytes.corrupt("an expiry time after each value", "something else");
                 }
                 emitExpiry(element.number(), hearer, in);
             }

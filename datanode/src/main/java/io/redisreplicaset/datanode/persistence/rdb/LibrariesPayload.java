@@ -36,7 +36,7 @@ public final class LibrariesPayload {
         return DumpPayload.isValid(ByteBuffer.wrap(bytes));
     }
 
-    /// See [DumpPayload#isValidForAnyVersion].
+    /// Whether the checksum is valid and this server can read the RDB version. See [DumpPayload#isValidForAnyVersion].
     public static boolean isValidForAnyVersion(byte[] bytes) {
         return DumpPayload.isValidForAnyVersion(ByteBuffer.wrap(bytes));
     }
@@ -57,7 +57,7 @@ public final class LibrariesPayload {
         while (in.offset() < end) {
             if (!in.read(Token.BYTE) || in.number() != RdbOpcode.LIBRARY) {
                 throw new RdbFormatException(
-                        in.offset() - 1, "a library of functions", RdbInput.hex((int) in.number()));
+                        in.offset() - 1, "a function library", RdbInput.hex((int) in.number()));
             }
             Token wanted = record.begin();
             while (wanted != Token.END) {

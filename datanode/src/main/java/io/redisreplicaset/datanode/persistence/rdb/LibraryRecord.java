@@ -31,7 +31,7 @@ final class LibraryRecord implements RdbRecord {
         if (in.stringLength() > MAX_SOURCE_BYTES) {
             throw new RdbFormatException(
                     in.offset(),
-                    "a library of functions of at most " + MAX_SOURCE_BYTES + " bytes",
+                    "a function library of at most " + MAX_SOURCE_BYTES + " bytes",
                     in.stringLength() + " bytes");
         }
         RdbString part = in.string();

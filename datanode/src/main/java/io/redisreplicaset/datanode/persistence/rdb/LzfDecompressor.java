@@ -86,7 +86,8 @@ final class LzfDecompressor {
         end = kept;
     }
 
-    /// Source and target may overlap. An 8-byte write may overshoot; the next instruction overwrites the excess.
+    /// Copies an LZF back-reference, which may overlap its own output. An 8-byte write may overshoot; the next
+    /// instruction overwrites the excess.
     private void copy(int from, int count) {
         if (end - from >= Long.BYTES) {
             for (int i = 0; i < count; i += Long.BYTES) {

@@ -74,7 +74,7 @@ final class ModuleAuxRecord implements RdbRecord {
             return Token.STRING;
         }
         throw new RdbFormatException(
-                in.offset() - 1, "a kind of module value from 0 to 5", Long.toUnsignedString(kind));
+                in.offset() - 1, "a module value type from 0 to 5", Long.toUnsignedString(kind));
     }
 
     static String nameOf(long moduleId) {

@@ -46,12 +46,12 @@ final class QuicklistFormat {
                 isKindKnown = true;
                 kind = in.number();
                 if (kind != PLAIN && kind != PACKED) {
-                    throw new RdbFormatException(in.offset(), "1 or 2 before a part of a list", "" + kind);
+                    throw new RdbFormatException(in.offset(), "quicklist container type 1 or 2", "" + kind);
                 }
                 return Token.STRING;
             }
             if (in.string().length() == 0) {
-                throw new RdbFormatException(in.offset(), "a row or a large element of a list", "no bytes");
+                throw new RdbFormatException(in.offset(), "a quicklist node", "no bytes");
             }
             if (kind == PLAIN) {
                 sink.next(in.string());

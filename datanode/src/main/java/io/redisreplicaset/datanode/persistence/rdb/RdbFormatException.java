@@ -10,7 +10,7 @@ public final class RdbFormatException extends Exception {
 
     /// @param offset the position of the rejected byte, from the start of the snapshot
     public RdbFormatException(long offset, String wanted, String got) {
-        super("offset " + offset + ": wanted " + wanted + ", got " + got);
+        super("offset " + offset + ": expected " + wanted + ", got " + got);
         this.offset = offset;
         this.wanted = wanted;
         this.got = got;

@@ -137,7 +137,7 @@ final class RdbInput {
             case LENGTH -> readLength();
             case STRING -> readString();
             case STRING_OR_PART -> readStringOrPart();
-            case END -> throw new IllegalStateException("read behind the end of a record");
+            case END -> throw new IllegalStateException("read past the end of a record");
         };
     }
 
@@ -304,7 +304,7 @@ final class RdbInput {
         if (length < 0 || length > max) {
             throw new RdbFormatException(
                     stringOffset,
-                    "at most " + max + " bytes out of " + bytes + " packed ones",
+                    "at most " + max + " bytes out of " + bytes + " compressed bytes",
                     Long.toUnsignedString(length));
         }
         if (length > maxStringBytes) {
@@ -348,7 +348,7 @@ final class RdbInput {
     private void requireValidLzf(boolean isRight) throws RdbFormatException {
         if (!isRight) {
             throw new RdbFormatException(
-                    stringOffset, "packed bytes that unpack to " + stringLength, "bytes that do not");
+                    stringOffset, "LZF data that decompresses to " + stringLength + " bytes", "corrupt data");
         }
     }
 

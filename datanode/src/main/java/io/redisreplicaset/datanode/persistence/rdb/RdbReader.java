@@ -84,7 +84,7 @@ public final class RdbReader {
         this.record = entry;
     }
 
-    /// Supplies more input after [#advance] returned `HUNGRY`. The bytes are copied, so the caller may reuse the array.
+    /// Supplies more input after [#advance] has asked for it. The bytes are copied, so the caller may reuse the array.
     public void feed(byte[] bytes, int offset, int length) {
         in.feed(bytes, offset, length);
     }
@@ -228,7 +228,7 @@ public final class RdbReader {
             case RdbOpcode.SLOT_IMPORT -> "the state of a cluster's slot import";
             default -> RdbInput.hex(opcode);
         };
-        throw new RdbFormatException(offset, "an opcode or a type of a value that this release knows", got);
+        throw new RdbFormatException(offset, "a supported opcode or value type", got);
     }
 
     private void select(long[] numbers) throws RdbFormatException {

@@ -121,10 +121,10 @@ public final class RdbWriter implements KeyWriter {
     public void entry(StoredKey key) {
         if (rest != null || database == NO_DATABASE) {
             throw new IllegalStateException(
-                    rest == null ? "an entry before its database" : "an entry inside of another");
+                    rest == null ? "no database is selected" : "the previous entry is incomplete");
         }
         if (versionOf(key.hasFieldTtls()) > version) {
-            throw new IllegalStateException("fields that expire in a snapshot of version " + version);
+            throw new IllegalStateException("hash field TTLs cannot be written in RDB version " + version);
         }
         if (key.hasExpiry()) {
             out.oneByte(RdbOpcode.EXPIRE_MILLIS);
@@ -168,7 +168,7 @@ public final class RdbWriter implements KeyWriter {
     @Override
     public void end() {
         if (rest != null) {
-            throw new IllegalStateException("the end inside of an entry");
+            throw new IllegalStateException("the last entry is incomplete");
         }
         out.oneByte(RdbOpcode.END);
         sum();

@@ -23,19 +23,19 @@ public record StreamBuilder(StreamRestorer filler, LongSupplier offset, Completi
 
     @Override
     public void node(StreamId base, byte[] listpack) throws RdbFormatException {
-        require(filler.node(base, listpack), "rows in the order of their ids", base.toString());
+        require(filler.node(base, listpack), "stream nodes in ID order", base.toString());
     }
 
     @Override
     public void metadata(long length, StreamId last, StreamId highestDeleted, long added) throws RdbFormatException {
-        require(filler.metadata(last, highestDeleted, added), "a last id behind all entries", last.toString());
+        require(filler.metadata(last, highestDeleted, added), "a last ID not below that of any entry", last.toString());
         long counted = filler.stream().size();
         require(length == counted, "a length of " + counted + " entries", Long.toUnsignedString(length));
     }
 
     @Override
     public void group(byte[] name, StreamId last, boolean isCounted, long read) throws RdbFormatException {
-        require(filler.group(name, last, isCounted, read), "each consumer group once and whole", "another one");
+        require(filler.group(name, last, isCounted, read), "unique and complete consumer groups", "a duplicate or incomplete one");
     }
 
     @Override

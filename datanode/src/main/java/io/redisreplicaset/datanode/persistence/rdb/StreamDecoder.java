@@ -99,7 +99,7 @@ final class StreamDecoder extends ValueDecoder {
                 StreamId base = nodeId(in);
                 byte[] listpack = in.string().copy();
                 if (!StreamNode.isValid(base, listpack)) {
-                    throw new RdbFormatException(in.offset(), "a row of entries of a stream", "a damaged one");
+                    throw new RdbFormatException(in.offset(), "a valid stream node", "a damaged one");
                 }
                 sink.node(base, listpack);
                 nodes--;
@@ -130,7 +130,7 @@ final class StreamDecoder extends ValueDecoder {
                 sink.owns(rawId());
             }
             case ROW_ID, GROUP_NAME, CONSUMER_NAME -> {
-                // The id or name is used by the next section.
+                // Nothing to emit yet: the ID or name stays in `string` until the data that it labels has been read.
             }
         }
         return next();

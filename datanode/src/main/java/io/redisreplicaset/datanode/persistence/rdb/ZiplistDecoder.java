@@ -27,7 +27,7 @@ final class ZiplistDecoder implements CompactEncodingReader {
         int at = bytes.position();
         long lengthBefore = bytes.unsigned();
         if (lengthBefore == END) {
-            bytes.requireSame("the place of the last element", lastAt, declaredTailOffset);
+            bytes.requireSame("the offset of the last element", lastAt, declaredTailOffset);
             bytes.requireEnd();
             if (declaredCount != UNKNOWN_COUNT) {
                 bytes.requireSame("the number of elements", elements, declaredCount);

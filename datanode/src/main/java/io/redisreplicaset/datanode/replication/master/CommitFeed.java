@@ -14,7 +14,7 @@ public final class CommitFeed {
     private long reportedOffset = CommitNotice.UNTRACKED;
     private long awaitedOffset;
 
-    /// The replica wants notices until `offset` is committed.
+    /// Records that the replica wants updates of the commit offset until that reaches `offset`.
     public void await(long offset) {
         awaitedOffset = Math.max(awaitedOffset, offset);
     }

@@ -40,7 +40,7 @@ public record FailoverRequest(Optional<Address> target, long timeoutNanos, boole
 
         record HandOver(Address to) implements Step {}
 
-        /// Writes that the target has not received are lost.
+        /// Hand over although the target has not caught up. Writes that it has not received are lost.
         record Force(Address to) implements Step {}
 
         record GiveUp() implements Step {}
@@ -72,7 +72,8 @@ public record FailoverRequest(Optional<Address> target, long timeoutNanos, boole
         return isForced ? new Step.Force(target.orElseThrow()) : new Step.GiveUp();
     }
 
-    /// Excludes port 0: a tool that only reads the stream announces no port and cannot become master.
+    /// Whether the replica may be the FAILOVER target. Port 0 means a tool that only reads the replication stream
+    /// and cannot become master.
     private boolean isWanted(Candidate replica) {
         return replica.address.port != 0
                 && target.map(replica.address::isSameAs).orElse(true);

@@ -20,7 +20,9 @@ public final class FlowControl {
     private long lastCommitOffset;
     private long progressNanos;
 
-    /// @return the offset at which writes wait
+    /// Recomputes the write limit from the commit offset and the rate limit.
+    ///
+    /// @return the replication offset at which further writes must wait
     public long update(long streamOffset, long commitOffset, long windowBytes, long bytesPerSecond, long nowNanos) {
         long limit = commitOffset + windowBytes;
         if (streamOffset < limit || commitOffset != lastCommitOffset) {
@@ -44,7 +46,7 @@ public final class FlowControl {
         return isPaced;
     }
 
-    /// How long the window has been full without any commit, as of the last update.
+    /// How long writes have been blocked by the limit on uncommitted bytes with no commit, as of the last `update`.
     public long stuckNanos() {
         return lastNanos - progressNanos;
     }

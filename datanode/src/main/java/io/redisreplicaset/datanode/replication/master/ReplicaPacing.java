@@ -9,7 +9,8 @@ import java.util.Map;
 /// time grows whenever the member is disconnected at its limit, so that a full sync under heavy writes eventually
 /// finishes instead of looping. If the last attempt fails too, the member causes no throttling until its entry expires.
 public final class ReplicaPacing {
-    /// How long the remaining output buffer must last, indexed by the number of earlier disconnects.
+    /// Writes are throttled so that a lagging replica's remaining output buffer lasts this many seconds. Indexed by
+    /// how often that replica has already been disconnected at its limit.
     private static final int[] BUFFER_SECONDS = {4, 32, 256};
 
     private static final long RECORD_NANOS = 600_000_000_000L;
@@ -20,7 +21,8 @@ public final class ReplicaPacing {
         }
     }
 
-    /// Only members have entries, and expired ones are removed with each addition.
+    /// Recent disconnects at the output buffer limit, by node ID. Bounded: only replica set members have entries,
+    /// and each addition removes the expired ones.
     private final Map<String, Drops> byNodeId = new HashMap<>();
 
     /// Records that the replica was disconnected at its output buffer limit.
@@ -46,10 +48,10 @@ public final class ReplicaPacing {
         return !byNodeId.isEmpty() && byNodeId.keySet().stream().anyMatch(nodeId -> isRetrying(nodeId, nowNanos));
     }
 
-    /// The write rate limit while the replica's output buffer is above the threshold, or [FlowControl#UNPACED] if it
-    /// has no attempts left.
+    /// The master's write rate limit while this replica lags, or [FlowControl#UNPACED] if it has overflowed its
+    /// output buffer too often to be waited for.
     ///
-    /// @param spareBytes the space between the threshold and the hard limit
+    /// @param spareBytes the output buffer space between the throttling threshold and the hard limit
     public long bytesPerSecond(String nodeId, long spareBytes, long nowNanos) {
         int count = drops(nodeId, nowNanos);
         return count < BUFFER_SECONDS.length ? Math.max(1, spareBytes / BUFFER_SECONDS[count]) : FlowControl.UNPACED;

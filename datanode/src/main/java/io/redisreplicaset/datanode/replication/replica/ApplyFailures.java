@@ -5,12 +5,12 @@ package io.redisreplicaset.datanode.replication.replica;
 /// Each failure requires an expensive full sync and is likely to recur, because a setting or version differs and an
 /// administrator has to fix it. The backoff therefore grows until replication has run for a while without a failure.
 final class ApplyFailures {
-    /// The backoff after the second failure. The first has none, since it may be a one-off.
+    /// The reconnect delay after the second failure to apply replicated data. The first is retried at once.
     static final long INITIAL_BACKOFF_NANOS = 1_000_000_000L;
 
     static final long MAX_BACKOFF_NANOS = 300 * INITIAL_BACKOFF_NANOS;
 
-    /// A failure is cleared after the link has been up for this long.
+    /// A failure to apply replicated data is forgotten after the replication link has been up for this long.
     static final long RESET_AFTER_NANOS = 600 * INITIAL_BACKOFF_NANOS;
 
     private String upstream = "";
@@ -18,7 +18,7 @@ final class ApplyFailures {
     private long backoffNanos;
     private long upSinceNanos;
 
-    /// Clears the failure if the upstream changes, since the new upstream's data may apply cleanly.
+    /// Sets the upstream's address. A change resets the backoff, since the new upstream's data may apply cleanly.
     void follows(String address) {
         if (!address.equals(upstream)) {
             upstream = address;
@@ -49,7 +49,8 @@ final class ApplyFailures {
         return backoffNanos;
     }
 
-    /// The last failure, phrased to follow "this node", or empty if there is none.
+    /// Describes the last failure to apply replicated data, as a sentence without its subject "This node"; empty
+    /// for none.
     String last() {
         return last;
     }

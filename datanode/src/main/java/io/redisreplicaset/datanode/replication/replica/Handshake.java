@@ -20,7 +20,7 @@ final class Handshake {
     }
 
     static final Step.Failed CYCLE =
-            new Step.Failed("MASTER replicates from this node, directly or by way of others: a cycle is not followed");
+            new Step.Failed("MASTER replicates from this node, directly or indirectly: " + "refusing a replication cycle");
 
     /// The latest Valkey version that changed the RDB format and whose format this server reads.
     private static final String VALKEY_RELEASE = "9.0.0";
@@ -116,21 +116,21 @@ final class Handshake {
             case AWAITING_VERDICT -> text.isEmpty() ? new Step.To(state) : verdict(text);
             case AWAITING_SNAPSHOT -> text.isEmpty() ? new Step.To(state) : snapshotAnnounced(text);
             case NONE, CONNECT, CONNECTING, AWAITING_JUDGEMENT, RECEIVING_SNAPSHOT, LOADING_SNAPSHOT, CONNECTED ->
-                new Step.Failed("a line that nobody asked for: '" + text + "'");
+                new Step.Failed("Unexpected line from MASTER: '" + text + "'");
         };
     }
 
     private Step loginAnswered(String text) {
         if (text.startsWith("-") && introduction.holdsHistoryOfSet()) {
-            return new Step.Failed("MASTER refuses the login, and only a node of the set may change its data: " + text);
+            return new Step.Failed("MASTER rejected the internal login, and this node may replicate only from its " + "own set: " + text);
         }
         if (text.startsWith("-")) {
-            actions.log("MASTER knows no login between nodes, and is followed as a server of no set: " + text);
+            actions.log("MASTER rejected the internal login, treating it as a standalone server: " + text);
             return new Step.To(ping());
         }
         Optional<LinkCommand> proof = introduction.proof(text.startsWith("+") ? text.substring(1) : text);
         if (proof.isEmpty()) {
-            return new Step.Failed("MASTER does not prove that it is of this set: " + LoginCall.POSSIBLE_CAUSES);
+            return new Step.Failed("MASTER failed to authenticate as a member of this set: " + LoginCall.POSSIBLE_CAUSES);
         }
         isLoggedIn = true;
         actions.add(new LinkAction.Send(introduction.toMember(proof.get())));
@@ -160,7 +160,7 @@ final class Handshake {
 
     private void logIfRejected(String option, String text) {
         if (text.startsWith("-")) {
-            actions.log("MASTER does not know REPLCONF " + option + ", replication goes on without it: " + text);
+            actions.log("MASTER rejected REPLCONF " + option + ", continuing without it: " + text);
         }
     }
 
@@ -184,7 +184,7 @@ final class Handshake {
     /// Handles the membership layer's decision on whether this node may replicate from the upstream.
     Step judged(boolean mayBeFollowed) {
         if (!mayBeFollowed) {
-            return new Step.Failed("MASTER lives in an earlier epoch than this node");
+            return new Step.Failed("MASTER is in an earlier epoch than this node");
         }
         upstreamIsMember = true;
         return new Step.To(sendPsync());
@@ -193,13 +193,13 @@ final class Handshake {
     private LinkState sendPsync() {
         LinkCommand request = switch (wanted) {
             case PsyncRequest.Continue(ReplicationId id, long from) -> {
-                actions.log("Asking MASTER to go on with history " + id + " from offset " + from);
+                actions.log("Asking MASTER for a partial sync of replication ID " + id + " from offset " + from);
                 yield asker == LinkEvent.RequesterRole.RESIGNING_MASTER
                         ? LinkCommand.of("PSYNC", id.hex(), Long.toString(from), "FAILOVER")
                         : LinkCommand.of("PSYNC", id.hex(), Long.toString(from));
             }
             case PsyncRequest.Full() -> {
-                actions.log("Asking MASTER for a full sync: there is no history here to go on from");
+                actions.log("Asking MASTER for a full sync: no replication ID to resume from");
                 yield LinkCommand.of("PSYNC", "?", "-1");
             }
         };
@@ -215,7 +215,7 @@ final class Handshake {
             case PsyncReply.FullResync(ReplicationId id, long offset) -> {
                 announcedId = Optional.of(id);
                 announcedOffset = offset;
-                actions.log("Full resync from MASTER: history " + id + " at offset " + offset);
+                actions.log("Full resync from MASTER: replication ID " + id + " at offset " + offset);
                 yield new Step.To(LinkState.AWAITING_SNAPSHOT);
             }
             case PsyncReply.Continue(Optional<ReplicationId> id) -> continued(id, text);
@@ -249,7 +249,7 @@ final class Handshake {
 
     private Step continued(Optional<ReplicationId> id, String text) {
         if (!(wanted instanceof PsyncRequest.Continue(ReplicationId asked, long _))) {
-            return new Step.Failed("MASTER goes on with a history that was not asked for: " + text);
+            return new Step.Failed("MASTER answered a full sync request with a partial sync: " + text);
         }
         actions.log("Successful partial resynchronization with master.");
         actions.add(new LinkAction.Resume(id.filter(found -> !found.equals(asked))));
@@ -258,7 +258,7 @@ final class Handshake {
 
     private Step snapshotAnnounced(String text) {
         if (text.startsWith("-")) {
-            return new Step.Failed("MASTER gave the sync up: " + text.substring(1));
+            return new Step.Failed("MASTER aborted the sync: " + text.substring(1));
         }
         Optional<SnapshotFraming> framing = SnapshotFraming.parse(text);
         if (framing.isEmpty()) {

@@ -34,7 +34,7 @@ public record HandshakeParameters(
         return !password.isEmpty();
     }
 
-    /// Builds this node's proof from the upstream's reply to the first login command.
+    /// Builds the second AUTH command of the challenge-response login from the upstream's reply to the first.
     ///
     /// @return empty if the upstream did not prove that it belongs to this replica set
     Optional<LinkCommand> proof(String answer) {

@@ -22,8 +22,8 @@ public sealed interface LinkEvent {
     /// This node's role in the replication stream that it asks to resume.
     enum RequesterRole {
         REPLICA,
-        /// This node was the stream's master. An upstream that still has the same replication id replicates from this
-        /// node.
+        /// This node generated the replication ID as master. If the upstream still uses that ID, it replicates
+        /// from this node, and following it would form a cycle.
         FORMER_MASTER,
         /// This node was the stream's master and asks the upstream to take over, for FAILOVER.
         RESIGNING_MASTER

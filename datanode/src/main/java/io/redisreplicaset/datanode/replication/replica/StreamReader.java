@@ -45,11 +45,11 @@ public final class StreamReader {
 
     /// The state of the replication stream after a request has run.
     public enum After {
-        /// Inside a transaction.
+        /// The request was part of a MULTI transaction whose EXEC has not run yet, so it does not count as applied.
         OPEN,
-        /// Outside a transaction.
+        /// No transaction is open, so everything up to and including this request counts as applied.
         WHOLE,
-        /// Outside a transaction, and the applied offset must be reported immediately.
+        /// No transaction is open, and this request must be reported as applied before the next one runs.
         WHOLE_TELL_NOW,
         /// Outside a transaction. The request controls the link, and its bytes are not part of the stream.
         OUT_OF_BAND,
@@ -84,8 +84,8 @@ public final class StreamReader {
 
     private int runEnd;
 
-    /// The beginning of a large open transaction, which comes before [#kept]. In one array with the rest it would take
-    /// three times its size whenever that array grows.
+    /// The earlier bytes of a large unfinished MULTI transaction, moved out of [#kept]. A single array would need
+    /// three times the transaction's size each time it grew.
     private final Chunks setAside = new Chunks();
 
     /// @param reserveHeap called with a byte count before a large request or transaction needs that much more heap
@@ -139,7 +139,8 @@ public final class StreamReader {
         }
     }
 
-    /// Reports the content of `setAside`, and then the given bytes, as applied.
+    /// Reports replication stream bytes as applied: first the buffered start of a large transaction, then the given
+    /// range.
     private boolean reportApplied(Applier applier, byte[] buffer, int offset, int length) {
         boolean goesOn = setAside.isEmpty() || applier.applied(setAside);
         setAside.clear();
@@ -212,10 +213,10 @@ public final class StreamReader {
         return whole;
     }
 
-    /// Reports the request that has just run, or sets it aside inside a transaction. It is not contiguous in the
-    /// buffer.
+    /// Reports a request with off-heap arguments as applied, or buffers it if a transaction is open. Its bytes are
+    /// not contiguous in the input buffer.
     ///
-    /// @return whether to go on
+    /// @return false if processing must stop
     private boolean passOffHeapRequest(Applier applier, After after) {
         Request request = parser.request();
         return switch (after) {

@@ -95,8 +95,9 @@ public final class UpstreamLink {
         return isConnected() ? -1 : nowNanos - (upUntilNanos == NEVER ? followedSinceNanos : upUntilNanos);
     }
 
-    /// The last failure to apply the upstream's data, phrased to follow "this node", or empty. Cleared after ten
-    /// minutes of replication without a failure, or when this node becomes master.
+    /// Describes the last failure to apply the upstream's data, as a sentence without its subject "This node";
+    /// empty for none. Cleared after ten minutes of replication without a failure, or when this node becomes
+    /// master.
     public String failure() {
         return failures.last();
     }
@@ -343,7 +344,7 @@ public final class UpstreamLink {
         if (pauseNanos > 0) {
             retryAtNanos = nowNanos + pauseNanos;
             actions.warn(
-                    "That was not the first failure: MASTER is asked again in " + pauseNanos / NANOS_PER_SECOND + " s");
+                    "Replication failed repeatedly: reconnecting to MASTER in " + pauseNanos / NANOS_PER_SECOND + " s");
         }
     }
 
@@ -367,9 +368,9 @@ public final class UpstreamLink {
         } else if (isSilent && (state == LinkState.CONNECTING || state.isHandshake())) {
             giveUp("Timeout connecting to the MASTER...", nowNanos);
         } else if (isSilent && (state == LinkState.AWAITING_SNAPSHOT || state == LinkState.RECEIVING_SNAPSHOT)) {
-            giveUp("Timeout receiving the snapshot from MASTER: nothing came for longer than repl-timeout", nowNanos);
+            giveUp("Timeout receiving the snapshot from MASTER: no data received within repl-timeout", nowNanos);
         } else if (isSilent && isConnected()) {
-            actions.warn("MASTER timeout: nothing came for longer than repl-timeout");
+            actions.warn("MASTER timeout: no data received within repl-timeout");
             actions.add(new LinkAction.Close());
             upUntilNanos = nowNanos;
             connectionLost(nowNanos);

@@ -303,6 +303,8 @@ final class Pattern {
         };
     }
 
+    /// Whether character `c` matches the bracketed character class that starts at pattern index `from`.
+    ///
     /// @param last the index of the closing `]`
     private boolean isInSet(int c, int from, int last) {
         boolean isWanted = character(from + 1) != '^';

@@ -42,8 +42,8 @@ final class StringLibrary {
                 .table();
     }
 
-    /// Returns only a bytecode header. Neither this server nor Redis loads bytecode, so it need only be recognizable as
-    /// binary.
+    /// Implements `string.dump` by returning only a bytecode header. Neither this server nor Redis loads bytecode,
+    /// so the result need only be recognizable as binary.
     private static LuaValue[] dump(Call call) {
         if (!(call.function(1) instanceof Closure)) {
             throw call.error("unable to dump given function");

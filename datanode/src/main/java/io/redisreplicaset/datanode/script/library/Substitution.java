@@ -87,7 +87,7 @@ final class Substitution {
         result.add(replaced);
     }
 
-    /// `%1` to `%9` stand for captures, `%0` for the whole match.
+    /// Appends a `gsub` replacement string, expanding `%1` to `%9` to captures and `%0` to the whole match.
     private void addTemplate(LuaString template, int from, int to) {
         int i = 0;
         while (i < template.length()) {

@@ -32,7 +32,7 @@ final class Ast {
 
     record Unary(Token operator, Expression operand, int line) implements Expression {}
 
-    /// Operators that are applied from left to right. The list grows while it is parsed.
+    /// Binary operations applied from left to right, such as `a + b - c`. The parser appends to `links`.
     record Chain(Expression first, List<Link> links) implements Expression {}
 
     record Link(Token operator, Expression right, int line) {
@@ -45,6 +45,8 @@ final class Ast {
 
     record TableFields(List<Field> fields, int line) implements Expression {}
 
+    /// One item of a Lua table constructor.
+    ///
     /// @param key null for a positional item
     record Field(@Nullable Expression key, Expression value, int line) {}
 

@@ -21,13 +21,14 @@ final class CallCompiler {
         this.expressions = expressions;
     }
 
-    /// Whether an expression can have many values.
+    /// Whether a Lua expression can yield multiple values: a function call or `...`.
     static boolean isOpen(Expression expression) {
         return expression instanceof Ast.Varargs
                 || (expression instanceof Suffixed value && value.last() instanceof Invocation);
     }
 
-    /// Describes the value after the first `count` suffixes for error messages. Returns null if it has no name.
+    /// Names the value after the first `count` index or call steps of an expression like `a.b(c).d`, for runtime
+    /// error messages. Returns null if it has no name.
     static @Nullable Subject subject(Suffixed value, int count) {
         if (count == 0) {
             return ExpressionCompiler.subject(value.first());
@@ -40,7 +41,7 @@ final class CallCompiler {
 
     // ------------------------------------------------------------------ indexes and calls
 
-    /// Puts the value into the next free register, and reserves that.
+    /// Compiles an index or call expression into the next free VM register, and reserves that register.
     int value(Suffixed value) {
         int target = out.free();
         int operand = prefix(value, value.suffixes().size());
@@ -50,8 +51,8 @@ final class CallCompiler {
         return target;
     }
 
-    /// Compiles the expression with its first `count` suffixes. Returns the base operand if `count` is 0, and otherwise
-    /// the newly reserved register that holds the value.
+    /// Compiles the first `count` index or call steps of an expression like `a.b(c).d`. Returns the operand for `a`
+    /// if `count` is 0, and otherwise the newly reserved register that holds the result.
     private int prefix(Suffixed value, int count) {
         int target = out.free();
         int operand = expressions.operand(value.first());
@@ -217,7 +218,7 @@ final class CallCompiler {
                 int at = out.emit(line, Op.SET_ELEMENT, place[0], place[1], value);
                 out.name(at, 0, subject(element, element.suffixes().size() - 1));
             }
-            default -> throw new IllegalStateException("the parser lets nothing else be assigned to");
+            default -> throw new IllegalStateException("invalid assignment target");
         }
     }
 }

@@ -139,7 +139,7 @@ final class ExpressionCompiler {
         }
     }
 
-    /// Compiles the first `count` operators of a chain.
+    /// Compiles the first `count` binary operators of an expression like `a + b - c`.
     ///
     /// @param scratch a register for intermediate results
     /// @return `scratch`, or the first operand if `count` is 0

@@ -126,7 +126,7 @@ abstract sealed class Frame {
             }
         }
 
-        /// Copies `count` registers, followed by the values in `open` if `withOpen` is true.
+        /// Copies `count` registers. With `withOpen`, appends all results of the preceding function call or `...`.
         LuaValue[] values(int from, int count, boolean withOpen) {
             if (!withOpen) {
                 return count == 0 ? NO_VALUES : Arrays.copyOfRange(registers, from, from + count);

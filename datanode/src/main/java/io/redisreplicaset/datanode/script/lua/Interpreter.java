@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /// The interpreter loop, which executes a Lua function's instructions.
 final class Interpreter {
-    /// Copying this many values counts as one step of work.
+    /// Copying this many Lua values counts as one step towards the next check for a script timeout or kill.
     private static final int FEW_VALUES = 64;
 
     private final LuaVm machine;
@@ -151,7 +151,8 @@ final class Interpreter {
         }
     }
 
-    /// Collects values for a call, return or table. A variable-length list can be huge, so copying it is metered.
+    /// Collects the values for a Lua call, return or table constructor. A variable-length list can be huge, so
+    /// copying it counts towards the script's memory limit and timeout checks.
     private LuaValue[] values(Running frame, int from, int count, boolean withOpen) {
         if (withOpen && frame.open.length > FEW_VALUES) {
             machine.meter().charge((long) frame.open.length * Integer.BYTES);
@@ -160,6 +161,8 @@ final class Interpreter {
         return frame.values(from, count, withOpen);
     }
 
+    /// Executes a `for` loop or vararg instruction.
+    ///
     /// @return whether the instruction jumped
     private boolean loop(Running frame, int op, int a, int b) {
         return switch (op) {

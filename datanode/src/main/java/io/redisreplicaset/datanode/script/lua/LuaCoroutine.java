@@ -40,6 +40,8 @@ public final class LuaCoroutine implements LuaValue {
         return body == null && top == null;
     }
 
+    /// Implements `coroutine.status`.
+    ///
     /// @param running the currently running coroutine
     public String status(LuaCoroutine running) {
         if (this == running) {

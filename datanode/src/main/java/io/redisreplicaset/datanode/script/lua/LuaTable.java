@@ -240,7 +240,7 @@ public final class LuaTable implements LuaValue {
                 return;
             }
         }
-        // Check before the lookup, in which a nil key would match an empty slot.
+        // Reject a nil key before the hash lookup, where it would match an empty slot.
         if (key.isNil()) {
             throw new LuaError("table index is nil");
         }

@@ -29,7 +29,8 @@ public final class LuaVm {
     private static final int FRAME_BYTES = 96;
     private static final int REFERENCE_BYTES = 4;
 
-    /// Charged per native call, to cover small unmetered results: a short string, an iterator or a coroutine.
+    /// Bytes counted against a script's memory limit per library call, to cover small results that are not counted
+    /// individually: a short string, an iterator or a coroutine.
     private static final int RESULT_BYTES = 64;
 
     private final Meter meter;

@@ -35,14 +35,15 @@ public final class Meter {
         if (stepsLeft <= 0) {
             stepsLeft = STEPS;
             watch.working();
-            // Force a memory check, because boxed numbers are allocated without being charged.
+            // Force a check of the free heap, because Lua numbers are allocated without being counted against the
+            // memory limit.
             allowance = 0;
             charge(1);
         }
     }
 
-    /// Charges an upcoming allocation. Freed memory is not credited, because `watch` knows how much is really
-    /// available.
+    /// Counts an upcoming allocation against the script's memory allowance. Frees are not tracked: when the
+    /// allowance runs out, the server is asked how much memory is really available.
     ///
     /// @throws LuaError if not enough memory is available
     public void charge(long bytes) {
@@ -57,7 +58,7 @@ public final class Meter {
         }
     }
 
-    /// The total number of bytes ever charged.
+    /// The total bytes counted for allocations so far, including memory that has since been freed.
     public long charged() {
         return charged;
     }

@@ -26,7 +26,7 @@ public final class NativeFunction implements LuaFunction {
     }
 
     private static final Body INTRINSIC_BODY = call -> {
-        throw new IllegalStateException("only the machine can do this");
+        throw new IllegalStateException("an intrinsic must be run by the VM");
     };
 
     final Body body;

@@ -39,7 +39,7 @@ public final class NumberText {
     /// Returns the text for NaN or infinity, or null for a finite number.
     public static @Nullable String nonFinite(double number) {
         if (Double.isNaN(number)) {
-            // C prints the CPU's result of 0/0 with a minus sign.
+            // Match C Lua, which prints the NaN from 0/0 with a minus sign.
             return "-nan";
         }
         if (Double.isInfinite(number)) {
