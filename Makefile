@@ -1,4 +1,4 @@
-# Every target carries its sentence: `make` prints them.
+# `make` prints the help text that follows each target.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 
@@ -14,11 +14,11 @@ help: ## Print the targets.
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: run
-run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: port 7000 leads to its master (ARGS=--help: options).
-	@trap : INT; operator/target/dist/bin/rrs local config/samples/cache.yaml $(ARGS) || [ $$? -eq 130 ] # 130: Ctrl-C, the way to end it
+run: $(BUILT) ## Run a set of three nodes on this machine, without a cluster: the master is at port 7000 (ARGS=--help: options).
+	@trap : INT; operator/target/dist/bin/rrs local config/samples/cache.yaml $(ARGS) || [ $$? -eq 130 ] # 130: Ctrl-C, the normal way to stop
 
 .PHONY: sentinel-demo
-sentinel-demo: $(BUILT) ## Start a master, two replicas and three Sentinels, kill the master, and show the events as they come.
+sentinel-demo: $(BUILT) ## Start a master, two replicas and three Sentinels, kill the master, and print the Sentinel events.
 	@config/samples/compose-style/demo $(ARGS)
 
 .PHONY: build
@@ -30,7 +30,7 @@ build: ## Build both modules and the two launchers, without tests.
 	@config/image/aot "$$(config/jdk25)" "$(CURDIR)/operator/target/dist/lib" rrs config/image/training/rrs
 	@touch $(BUILT)
 
-# What `make run` needs: built again where a source is newer.
+# The build output for `make run`, rebuilt when a source file is newer.
 $(BUILT): $(SOURCES)
 	@echo 'Building; the first time fetches the libraries and takes a minute or two.'
 	@$(MAKE) -s build
@@ -56,7 +56,7 @@ coverage: ## Run the unit and simulation tests with JaCoCo; the reports go to */
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q -Pcoverage test
 
 .PHONY: image
-image: build ## Make both container images, as tars under target/, with no Docker engine.
+image: build ## Build both container images as tar files under target/; needs no Docker engine.
 	@config/image/build
 
 .PHONY: push
@@ -70,26 +70,26 @@ dist: $(BUILT) ## Pack the programs into target/redisreplicaset-VERSION.tar.gz, 
 	@config/dist/build
 
 .PHONY: release
-release: build ## Make all files of a release under target/release, signed by KEY=<a key of gpg>; publish nothing.
+release: build ## Build the release artifacts under target/release, signed with KEY=<GPG key>; publish nothing.
 	@config/release/build "$(KEY)" $(PREVIOUS)
 
 .PHONY: cluster
-cluster: image ## Start a Kubernetes with the operator in it, as root (NODES=3: three worker nodes instead of one node).
+cluster: image ## Start a local Kubernetes cluster with the operator; needs root (NODES=3: three worker nodes instead of one node).
 	@config/cluster/up >/dev/null
 	@config/cluster/load target/redisreplicaset-node.tar target/redisreplicaset-operator.tar >/dev/null
 	@$(if $(NODES),config/cluster/node scale $(NODES))
 	@config/cluster/install
-	@echo 'Kubernetes runs, with the operator in it. Next:'
-	@echo '  eval "$$(config/cluster/env)"                # kubectl and helm talk to it'
+	@echo 'The cluster and the operator are running. Next:'
+	@echo '  eval "$$(config/cluster/env)"                # point kubectl and helm at it'
 	@echo '  kubectl apply -f config/samples/cache.yaml'
 	@echo '  kubectl get rrs cache -o wide --watch'
-	@echo '  kubectl describe rrs cache                  # what happened to it'
-	@echo '  config/cluster/kill cache-0                 # kill -9 its master, and look again'
+	@echo '  kubectl describe rrs cache                  # status and Events'
+	@echo '  config/cluster/kill cache-0                 # kill -9 the master to trigger a failover'
 	@echo '  config/cluster/node --help                  # add nodes, power one off, cut its network'
 	@echo '  make cluster-down'
 
 .PHONY: cluster-down
-cluster-down: ## Stop it, and take its containers and its data away.
+cluster-down: ## Stop the local cluster and delete its containers and data.
 	@config/cluster/down
 
 .PHONY: compat
@@ -100,22 +100,22 @@ compat: build ## Run the test suite of Redis 7.0.15 itself against the node, alo
 	@config/compat/run sentinel
 
 .PHONY: fuzz
-fuzz: build ## Compare the node with redis-server: the same random commands to both (ARGS=--help: options).
+fuzz: build ## Send the same random commands to the node and redis-server, and compare them (ARGS=--help: options).
 	@config/compat/fuzz $(ARGS)
 
 .PHONY: clients
-clients: build ## Take redis-py, ioredis and go-redis on a tour of the node: every data type, and all that they can do. Test docs/client-timeouts.md and docs/frameworks.md.
+clients: build ## Test the node with redis-py, ioredis and go-redis, and verify docs/client-timeouts.md and docs/frameworks.md.
 	@config/clients/run
 	@config/clients/follow
 	@config/clients/dead-master
 	@config/clients/frameworks/run
 
 .PHONY: bench
-bench: build ## Measure the node against redis-server in the same run, some ten minutes (ARGS=--help: options).
+bench: build ## Measure the node against redis-server in the same run, about ten minutes (ARGS=--help: options).
 	@config/bench/throughput $(ARGS)
 
 .PHONY: bench-parts
-bench-parts: $(BUILT) ## Measure parser, table, tree and dispatch by themselves with JMH, some four minutes (ARGS=-h: options).
+bench-parts: $(BUILT) ## Run JMH microbenchmarks of the parser, hash table, tree and dispatch, about four minutes (ARGS=-h: options).
 	@config/bench/parts $(ARGS)
 
 .PHONY: bench-failover
@@ -123,7 +123,7 @@ bench-failover: build ## Measure the failover against Sentinel, in the same run.
 	@config/bench/failover $(ARGS)
 
 .PHONY: bench-busy
-bench-busy: build ## Run long commands and endless scripts against a local set, some six minutes (ARGS=--help: options).
+bench-busy: build ## Run long commands and endless scripts against a local set, about six minutes (ARGS=--help: options).
 	@config/bench/busy $(ARGS)
 
 .PHONY: bench-memory
@@ -135,11 +135,11 @@ bench-sentinel: build ## Measure our Sentinel against redis-sentinel: failovers,
 	@config/bench/sentinel $(ARGS)
 
 .PHONY: bench-sets
-bench-sets: $(BUILT) ## Measure one operator with 200 sets of three, some five minutes (ARGS=--help: options).
+bench-sets: $(BUILT) ## Measure one operator with 200 sets of three, about five minutes (ARGS=--help: options).
 	@config/bench/sets $(ARGS)
 
 .PHONY: bench-planned
-bench-planned: build ## Measure what a Jedis pool notices of planned changes, some ten minutes (ARGS="3 drain": rounds, changes).
+bench-planned: build ## Measure how planned changes affect a Jedis pool, about ten minutes (ARGS="3 drain": rounds, changes).
 	@$(MVN) -q test-compile
 	@config/bench/planned $(ARGS)
 
@@ -149,7 +149,7 @@ bench-node-loss: image ## Measure the loss of a Kubernetes node and of the API s
 	@config/bench/node-loss $(ARGS)
 
 .PHONY: torture
-torture: build ## Torment sets with faults under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).
+torture: build ## Inject faults into sets under load for 15 minutes, and check every acknowledged write (ARGS=--help: options).
 	@$(MVN) -q test-compile
 	@config/torture/run $(ARGS)
 
@@ -159,7 +159,7 @@ torture-nodes: build ## Fail the Kubernetes nodes of `make cluster` under load, 
 	@config/torture/nodes $(ARGS)
 
 .PHONY: tree-kills
-tree-kills: ## Kill the middle node of a tree of seven 30 times under a writer, and check that nobody syncs in full.
+tree-kills: ## Kill the middle node of a tree of seven 30 times under a writer, and check that no full sync occurs.
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q verify -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=LocalTreeIT -Dfailsafe.failIfNoSpecifiedTests=false -Dtree.rounds=30
 
@@ -173,10 +173,10 @@ lint: ## Check formatting, comments and scripts; change nothing.
 	@config/test/run lint
 
 .PHONY: format
-format: ## Rewrite the sources in the house format.
+format: ## Format the sources.
 	@JAVA_HOME=$$(config/jdk25) $(MVN) -q spotless:apply
 	@config/test/comments --refill
 
 .PHONY: clean
-clean: ## Remove what the build made.
+clean: ## Delete the build output.
 	@$(MVN) -q clean

@@ -1,25 +1,25 @@
-# What the operator is installed with. values.schema.json refuses what is not listed here.
+# Default values for the operator's chart. values.schema.json rejects unknown keys.
 
-# Operator pods. One leads; the others watch the data nodes and take over when it fails.
+# Number of operator pods. One is the leader; the others watch the data nodes and take over when it fails.
 replicaCount: 2
 
 image:
   repository: docker.io/redisreplicaset/operator
   # Default: the chart's appVersion.
   tag: ""
-  # A digest, sha256:..., wins over the tag.
+  # A digest (sha256:...) takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
 dataNode:
-  # Image of the sets that name none. A pod keeps the one that it was made with until it is replaced.
+  # Image for sets without spec.image. Changing it causes a rolling update of all of them.
   image: docker.io/redisreplicaset/node:0.1.0-SNAPSHOT
 
 crds:
-  # Install the CRD with the chart, and upgrade it with the chart.
+  # Install and upgrade the CRDs with the chart.
   install: true
-  # Leave it, and with it every set, when the chart is uninstalled.
+  # Keep the CRDs on `helm uninstall`. If false, uninstalling deletes every set.
   keep: true
 
 # With crds.install, on Kubernetes 1.30 or later: an admission policy that refuses copies of a master's EndpointSlice.
@@ -28,9 +28,9 @@ endpointSlicePolicy: true
 rbac:
   # cluster: sets in every namespace, with a ClusterRole. namespace: sets in watchNamespaces, with a Role in each.
   scope: cluster
-  # Let those who may view, edit or administer a namespace do so with its sets (scope cluster only).
+  # Add sets to the built-in view, edit and admin roles (cluster scope only).
   aggregate: true
-# Namespaces whose sets are looked after (scope namespace only). Default: that of the release.
+# Namespaces to manage (namespace scope only). Default: the release's namespace.
 watchNamespaces: []
 
 serviceAccount:
@@ -44,8 +44,8 @@ resources:
     memory: 256Mi
   limits:
     memory: 256Mi
-# Options of the operator's JVM. It needs some 130 MiB beside its heap; the first figure is the heap's share of
-# limits up to 300 MiB, the second of larger ones.
+# The operator's JVM options. It needs about 130 MiB besides its heap. The first percentage sizes the heap for
+# memory limits up to 300 MiB, the second for larger ones.
 javaOptions: -XX:MinRAMPercentage=42 -XX:MaxRAMPercentage=50
 
 podLabels: {}
@@ -59,7 +59,7 @@ affinity: {}
 priorityClassName: ""
 
 page:
-  # A page that shows the sets and their failovers. It listens on the pod's loopback address: use kubectl port-forward.
+  # A status page for sets and their failovers. It listens on the pod's loopback address: use kubectl port-forward.
   enabled: false
   port: 8081
 
@@ -70,10 +70,10 @@ podMonitor:
   interval: 15s
 
 prometheusRule:
-  # Alerts on what the PodMonitors scrape. Needs the Prometheus operator's CRDs.
+  # Alerting rules for the metrics that the PodMonitors scrape. Needs the Prometheus operator's CRDs.
   enabled: false
   labels: {}
-  # Where those on call can read the chart's RUNBOOK.md; each alert links to its section there.
+  # The URL at which you publish the chart's RUNBOOK.md. Each alert links to its section.
   runbookUrl: RUNBOOK.md
 
 dashboard:

@@ -1,4 +1,4 @@
-# Behind a load balancer that targets pods. Every data node is a target, so a failover changes none.
+# Behind a load balancer that targets pods. Every data node is a target, so a failover does not change the targets.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

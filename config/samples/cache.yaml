@@ -4,4 +4,4 @@ metadata:
   name: cache
 spec:
   replicas: 3          # a master and two replicas
-  durability: Async    # OK at once, as Redis does
+  durability: Async    # reply without waiting for replicas, as Redis does

@@ -1,4 +1,4 @@
-# The master feeds one replica, which feeds the next: for many replicas and a master with little network.
+# Chained replication: each replica replicates from the previous one, which saves the master's network bandwidth.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

@@ -1,4 +1,4 @@
-# Behind a load balancer, for one application and one range of addresses.
+# Exposed through a load balancer, with access limited to one application and one IP range.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

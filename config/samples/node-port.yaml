@@ -1,4 +1,4 @@
-# At a fixed port of every host, in both IP families where the cluster has them. The Secret edge-connection tells the way.
+# A fixed NodePort, dual-stack if the cluster supports it. The Secret edge-connection has the connection details.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

@@ -1,4 +1,4 @@
-# No acknowledged write is lost when the master dies: OK comes once two of three nodes hold it.
+# No acknowledged write is lost when the master dies: the reply waits until two of three nodes have the write.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

@@ -1,4 +1,4 @@
-# A new set with the data of a VolumeSnapshot, such as the one that this makes of persistent.yaml:
+# A new set restored from a VolumeSnapshot. To take one of the set in persistent.yaml:
 #   kubectl annotate rrs sessions redisreplicaset.io/volume-snapshot=sessions-monday
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet

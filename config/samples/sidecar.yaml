@@ -1,4 +1,4 @@
-# A container beside each node that reads its password and its files, and a volume and a variable for the node itself.
+# A sidecar that reads the data node's password and files, plus an extra volume and environment variable for the node.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

@@ -1,4 +1,4 @@
-# A person approves the last step of each update, and the volumes grow before they are full.
+# Rolling updates wait for approval before updating the master, and PVCs expand before they are full.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:
@@ -15,4 +15,4 @@ spec:
     size: 1Gi
     autoGrow:
       maxSize: 10Gi
-  hibernated: false # true ends the pods and keeps the data
+  hibernated: false # true deletes the pods and keeps the data

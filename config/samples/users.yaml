@@ -1,4 +1,4 @@
-# Users with the least rights, and settings: all of it can be changed while the set runs. A user logs in once its
+# Least-privilege ACL users and custom settings, all changeable without a restart. A user can log in once its
 # Secret exists: kubectl create secret generic carts-users --from-literal=shop=... --from-literal=reports=...
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
@@ -9,7 +9,7 @@ spec:
   config:
     maxmemory-policy: volatile-lru
   auth:
-    rotationGraceSeconds: 600 # a replaced password logs in for so long
+    rotationGraceSeconds: 600 # how long the old password stays valid after a rotation
     users:
       - name: shop
         rules: "~cart:* +@read +@write +@connection -@dangerous"

@@ -1,4 +1,4 @@
-# Rules as Prometheus reads them. They want the labels that the chart's PodMonitors give; RUNBOOK.md has each alert.
+# Prometheus alerting rules. They need the labels that the chart's PodMonitors add. RUNBOOK.md explains each alert.
 groups:
   - name: redisreplicaset-sets
     rules:
@@ -10,21 +10,21 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master that takes writes."
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master that accepts writes."
           runbook_url: RUNBOOK.md#rrsnomaster
       - alert: RrsSetBlocked
         expr: rrs_operator_set_blocked == 1
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master, and gets none without nodes or a person."
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has no master and failover is blocked. See status.phaseReason for what to restore or approve."
           runbook_url: RUNBOOK.md#rrssetblocked
       - alert: RrsCertificateEnding
         expr: rrs_operator_set_certificate_expiry_timestamp_seconds - time() < 7 * 24 * 3600
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.namespace }}/{{ $labels.set }} ends within a week."
+          summary: "The TLS certificate of {{ $labels.namespace }}/{{ $labels.set }} expires within a week."
           runbook_url: RUNBOOK.md#rrscertificateending
       - alert: RrsBackupOverdue
         expr: |
@@ -33,13 +33,13 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The schedule of {{ $labels.namespace }}/{{ $labels.set }} has not brought a good backup in time."
+          summary: "The scheduled backup of {{ $labels.namespace }}/{{ $labels.set }} is overdue."
           runbook_url: RUNBOOK.md#rrsbackupoverdue
       - alert: RrsBackupTrouble
         expr: sum by (reason) (increase(rrs_operator_events_total{reason=~"BackupFailed|BackupNotRemoved|RestoreBlocked"}[1h])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "A backup or a restore needs a look: {{ $labels.reason }}."
+          summary: "A backup, backup deletion or restore is failing. See the {{ $labels.reason }} Events."
           runbook_url: RUNBOOK.md#rrsbackuptrouble
       - alert: RrsQuorumLost
         expr: |
@@ -49,7 +49,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Too few voters of {{ $labels.namespace }}/{{ $labels.set }} answer to elect another master."
+          summary: "Too few voters of {{ $labels.namespace }}/{{ $labels.set }} are reachable to elect a new master."
           runbook_url: RUNBOOK.md#rrsquorumlost
       - alert: RrsVotersConcentrated
         expr: |
@@ -67,7 +67,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.set }} lacks {{ $value }} of its nodes."
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} has {{ $value }} fewer ready data nodes than desired."
           runbook_url: RUNBOOK.md#rrsnodesmissing
       - alert: RrsNodeBusy
         expr: avg_over_time(rrs_operator_set_nodes_busy[5m]) > 0.5
@@ -81,14 +81,14 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "A replica of {{ $labels.namespace }}/{{ $labels.set }} answers, but does not apply the replication stream."
+          summary: "A replica of {{ $labels.namespace }}/{{ $labels.set }} is reachable, but does not apply the replication stream."
           runbook_url: RUNBOOK.md#rrsreplicastalled
       - alert: RrsSetUnattended
         expr: rrs_operator_set_unattended == 1
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.set }} is paused or invalid: its master may not be replaced."
+          summary: "{{ $labels.namespace }}/{{ $labels.set }} is paused or invalid, so it may not fail over."
           runbook_url: RUNBOOK.md#rrssetunattended
       - alert: RrsMasterKeepsChanging
         expr: max by (namespace, set) (changes(rrs_operator_set_master_changes[30m])) > 3
@@ -97,7 +97,7 @@ groups:
           summary: "The master of {{ $labels.namespace }}/{{ $labels.set }} changed {{ $value }} times in 30 minutes."
           runbook_url: RUNBOOK.md#rrsmasterkeepschanging
 
-  # What the nodes say themselves: these fire without an operator, too.
+  # These rules use the data nodes' own metrics, so they also fire while the operator is down.
   - name: redisreplicaset-nodes
     rules:
       - alert: RrsWritesClosed
@@ -107,7 +107,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "No node of {{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} takes writes."
+          summary: "No data node of {{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} accepts writes."
           runbook_url: RUNBOOK.md#rrswritesclosed
       - alert: RrsMemoryFilling
         expr: |
@@ -124,7 +124,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} keeps refusing requests for want of memory."
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} is out of memory and rejects requests with -OOM."
           runbook_url: RUNBOOK.md#rrsoutofmemory
       - alert: RrsSourceBehind
         expr: >-
@@ -133,23 +133,23 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} does not keep up with its source."
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} lags behind its import source, or cannot replicate from it."
           runbook_url: RUNBOOK.md#rrssourcebehind
       - alert: RrsSetYielded
         expr: max by (namespace, redisreplicaset_io_set) (rrs_node_source_yielded) == 1
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} has yielded to another set, and takes no writes."
+          summary: "{{ $labels.namespace }}/{{ $labels.redisreplicaset_io_set }} is read-only after a cut-over to another set."
           runbook_url: RUNBOOK.md#rrssetyielded
       - alert: RrsLinkDown
         expr: rrs_node_replication_link_down_seconds > 60
         for: 4m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.namespace }}/{{ $labels.pod }} has had no link to its upstream for minutes."
+          summary: "{{ $labels.namespace }}/{{ $labels.pod }} has had no replication link for five minutes."
           runbook_url: RUNBOOK.md#rrslinkdown
-      # Nodes are scraped at different moments, so a replica is compared with its master of two minutes ago.
+      # Nodes are scraped at different moments, so a replica is compared with the master's offset two minutes ago.
       - alert: RrsReplicaBehind
         expr: |
           max by (namespace, redisreplicaset_io_set) (
@@ -169,33 +169,33 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: No operator leads, so no master would be replaced.
+          summary: No operator pod is the leader, so no set can fail over.
           runbook_url: RUNBOOK.md#rrsnooperator
       - alert: RrsDataLost
         expr: sum(increase(rrs_operator_events_total{reason="DataLost"}[15m])) > 0
         labels: {severity: critical}
         annotations:
-          summary: A set went on without data that it had.
+          summary: A set has lost data. See the DataLost Events.
           runbook_url: RUNBOOK.md#rrsdatalost
       - alert: RrsDiskTrouble
         expr: sum by (reason) (increase(rrs_operator_events_total{reason=~"DiskFailing|DiskFilling"}[30m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "The volume of a node needs a look: {{ $labels.reason }}."
+          summary: "A data node's volume is nearly full or failing. See the {{ $labels.reason }} Events."
           runbook_url: RUNBOOK.md#rrsdisktrouble
       - alert: RrsReconcileFailing
         expr: sum(increase(rrs_operator_events_total{reason="ReconcileFailed"}[5m])) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: The operator keeps failing at something that it wants to do.
+          summary: Reconciliation has been failing for 15 minutes. See the ReconcileFailed Events.
           runbook_url: RUNBOOK.md#rrsreconcilefailing
-      # Not `detect`, which takes as long as a set's detection timeout says. Not switchovers, which wait while writes go on.
+      # Excludes the `detect` stage, which lasts for the detection timeout, and switchovers, which wait while writes continue.
       - alert: RrsFailoverSlow
         expr: |
           sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_count{kind="failover",stage!="detect"}[15m]))
           - sum by (stage) (increase(rrs_operator_failover_stage_duration_seconds_bucket{kind="failover",le="2.0"}[15m])) > 0.5
         labels: {severity: warning}
         annotations:
-          summary: "The stage {{ $labels.stage }} of a failover took more than two seconds."
+          summary: "The {{ $labels.stage }} stage of a failover took more than two seconds."
           runbook_url: RUNBOOK.md#rrsfailoverslow

@@ -41,7 +41,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- end }}
 {{- end }}
 
-{{- /* The namespaces whose sets are looked after, as a JSON list; empty for all. */}}
+{{- /* The managed namespaces, as a JSON list; empty for all. */}}
 {{- define "rrs.namespaces" -}}
 {{- if eq .Values.rbac.scope "cluster" }}
 {{- list | toJson }}

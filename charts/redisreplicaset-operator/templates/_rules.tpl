@@ -1,8 +1,8 @@
 {{- /*
-What the operator may do where it looks after sets. One list, for the ClusterRole and for each Role.
+The operator's permissions in managed namespaces, shared by the ClusterRole and each Role.
 
-Of a set it changes the status, and takes annotations away that were commands; it reads a Secret by its name and lists
-none; it deletes pods, volumes, and a Service, budget or policy that is switched off; it runs nothing in a pod.
+It updates a set's status and removes processed command annotations. It gets Secrets by name and never lists them.
+It deletes pods, PVCs, and disabled Services, PodDisruptionBudgets and NetworkPolicies. It cannot exec into pods.
 */}}
 {{- define "rrs.rules" -}}
 - apiGroups: [redisreplicaset.io]
@@ -11,7 +11,7 @@ none; it deletes pods, volumes, and a Service, budget or policy that is switched
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasets/status]
   verbs: [get, patch, update]
-# To own an object and block its owner's deletion, where a cluster asks for that.
+# Some clusters require this for owner references with blockOwnerDeletion.
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasets/finalizers]
   verbs: [update]
@@ -21,7 +21,7 @@ none; it deletes pods, volumes, and a Service, budget or policy that is switched
 - apiGroups: [""]
   resources: [serviceaccounts]
   verbs: [create, get, list, patch, watch]
-# It makes the backups of a schedule, annotates finished ones, and deletes those that retention lets go. A Job goes with its backup.
+# Creates scheduled backups, annotates finished ones and deletes expired ones. A Job is deleted with its backup.
 - apiGroups: [redisreplicaset.io]
   resources: [redisreplicasetbackups]
   verbs: [create, delete, get, list, patch, watch]
@@ -31,11 +31,11 @@ none; it deletes pods, volumes, and a Service, budget or policy that is switched
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [create, get]
-# Through which the master's Service leads.
+# Routes the master's Service to the current master.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [create, get, list, update, watch]
-# OpenShift refuses a slice with a pod's address without this right. Other clusters ignore it.
+# OpenShift requires this for an EndpointSlice with a pod's address. Other clusters ignore it.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices/restricted]
   verbs: [create]

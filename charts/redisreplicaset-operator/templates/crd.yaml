@@ -1,5 +1,5 @@
-{{- /* A template, not crds/: Helm installs what is there once and never upgrades it. The files are those of the repository's
-crds/, byte for byte; a line is put in, because reading them as YAML and writing them again would round their numbers. */}}
+{{- /* The CRDs are templates because Helm never upgrades a chart's crds/. The files are exact copies of the repository's
+crds/. They are edited as text, because a YAML round trip would round their numbers. */}}
 {{- if .Values.crds.install }}
 {{- range list "redisreplicasets" "redisreplicasetbackups" }}
 {{- $crd := $.Files.Get (printf "files/%s.redisreplicaset.io.yaml" .) }}

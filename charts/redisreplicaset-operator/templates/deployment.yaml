@@ -12,7 +12,7 @@ spec:
       {{- include "rrs.selector" . | nindent 6 }}
   strategy:
     rollingUpdate:
-      # The new one is ready to take the lease before the old one goes.
+      # The new pod is ready to take the Lease before the old pod is deleted.
       maxSurge: 1
       maxUnavailable: 0
   template:
@@ -37,7 +37,7 @@ spec:
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}
       {{- end }}
-      # No ids: the image names its user, and OpenShift admits only the ones that it assigns.
+      # No UID or GID: the image sets its user, and OpenShift admits only the IDs that it assigns.
       securityContext:
         runAsNonRoot: true
         seccompProfile:

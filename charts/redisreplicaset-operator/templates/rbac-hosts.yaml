@@ -1,5 +1,5 @@
 {{- if eq .Values.rbac.scope "cluster" }}
-# Zones, cordons and taints of the hosts. An operator that is confined to namespaces works without.
+# Reads the zones, cordons and taints of Kubernetes nodes. A namespace-scoped operator works without this.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

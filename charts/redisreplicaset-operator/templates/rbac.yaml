@@ -55,7 +55,7 @@ subjects:
 {{- end }}
 {{- end }}
 ---
-# The lease of the leader, in the operator's own namespace whatever the scope.
+# The leader election Lease, which is always in the operator's own namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -9,5 +9,5 @@ metadata:
   annotations:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-# The operator's pod asks for the token itself.
+# The operator's pod spec mounts the token explicitly.
 automountServiceAccountToken: false

@@ -1,4 +1,4 @@
-# A new set in a cluster that knows nothing of the backup: a listing of the bucket has the path.
+# A new set restored without a backup object, for example in another cluster. List the bucket to find the path.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

@@ -1,4 +1,4 @@
-# One backup, now, to the store of the set. The same: kubectl rrs backup ledger --name before-the-upgrade
+# An on-demand backup to the set's backup store. Equivalent to: kubectl rrs backup ledger --name before-the-upgrade
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSetBackup
 metadata:

@@ -1,4 +1,4 @@
-# A new set with the data of that backup. Passwords, TLS and settings are its own.
+# A new set restored from a backup. Passwords, TLS and settings are not restored.
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet
 metadata:

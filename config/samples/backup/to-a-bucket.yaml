@@ -1,4 +1,4 @@
-# Backed up each night, two weeks long. The keys come first:
+# Nightly backups to S3; the last 14 are kept. Create the credentials first:
 #   kubectl create secret generic backup-keys --from-file=AWS_ACCESS_KEY_ID --from-file=AWS_SECRET_ACCESS_KEY
 apiVersion: redisreplicaset.io/v1alpha1
 kind: RedisReplicaSet

@@ -1,4 +1,4 @@
-# Backed up each Sunday to a volume, which keeps the latest alone.
+# Backed up to a PVC every Sunday. Only the latest backup is kept.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -1,4 +1,4 @@
-# Backed up with an IAM role (IRSA) instead of access keys, and encrypted with a KMS key. The ServiceAccount comes first:
+# Backed up with an IAM role (IRSA) instead of access keys, and encrypted with a KMS key. Create the ServiceAccount first:
 #   kubectl create serviceaccount redis-backups
 #   kubectl annotate serviceaccount redis-backups eks.amazonaws.com/role-arn=arn:aws:iam::123456789012:role/redis-backups
 apiVersion: redisreplicaset.io/v1alpha1

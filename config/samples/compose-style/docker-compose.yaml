@@ -1,8 +1,8 @@
-# The six processes of this folder as containers. They rewrite their files, so work in a copy of the folder:
+# A master, two replicas and three Sentinels. They rewrite their config files, so work in a copy of this directory:
 #   make image && docker load -i target/redisreplicaset-node.tar
 #   cp -r config/samples/compose-style /tmp/recipe && cd /tmp/recipe && OWNER=$(id -u) docker compose up
-# IMAGE=redis:7.0 runs Redis on the same files. The network is the host's: Sentinels hand out addresses, and clients
-# could reach none behind a port mapping.
+# IMAGE=redis:7.0 runs Redis on the same files. Host networking is needed: Sentinels return addresses that clients
+# could not reach behind a port mapping.
 x-process: &process
   image: ${IMAGE:-redisreplicaset/node:0.1.0-SNAPSHOT}
   user: ${OWNER:?the id of the user who owns this folder}

@@ -1,4 +1,4 @@
-// Draws the frames that /events sends: PageServer.Frame. All text goes in as text, never as markup.
+// Renders the updates (PageServer.Frame) that /events streams. All text is inserted as text, never as markup.
 
 const CARD = {width: 236, minHeight: 138, buttons: 32, gapX: 28, gapY: 40};
 const CLIENTS = {height: 28, gap: 24};
@@ -6,11 +6,11 @@ const RETRY_MILLIS = 3000;
 const MEMORY_PERCENT = {warn: 80, bad: 95};
 
 const BUTTONS = {
-  'kill': ['Kill', 'kill -9. The node is started again, as a kubelet would.'],
-  'freeze': ['Freeze', 'SIGSTOP. Only its silence can tell the others.'],
-  'thaw': ['Thaw', 'SIGCONT. It goes on where it stood.'],
-  'cut-off': ['Cut off', 'It runs on, but no other node and no coordinator can talk to it.'],
-  'reconnect': ['Reconnect', 'The others can talk to it again.'],
+  'kill': ['Kill', 'kill -9. The node is then restarted, as it would be by a kubelet.'],
+  'freeze': ['Freeze', 'SIGSTOP. The other nodes can detect this only by timeout.'],
+  'thaw': ['Thaw', 'SIGCONT. The process resumes.'],
+  'cut-off': ['Cut off', 'Network partition. The node keeps running, isolated from its peers and the coordinator.'],
+  'reconnect': ['Reconnect', 'Ends the network partition.'],
 };
 const PHASE_TONES = {
   Running: 'good', Degraded: 'warn', FailingOver: 'bad', Blocked: 'bad', Invalid: 'bad', Paused: 'warn',
@@ -39,7 +39,7 @@ function size(bytes) {
   return `${(bytes / 1024 ** power).toFixed(power ? 1 : 0)} ${['B', 'KiB', 'MiB', 'GiB'][power]}`;
 }
 
-// What has not changed is left alone, so that a click or a selection of text outlives the next frame.
+// Unchanged elements are not rendered again, so that clicks and text selections survive an update.
 const shown = new WeakMap();
 
 function fill(parent, source, children) {
@@ -50,9 +50,9 @@ function fill(parent, source, children) {
   }
 }
 
-const say = (parent, text) => fill(parent, text, () => [text]);
+const setText = (parent, text) => fill(parent, text, () => [text]);
 
-// One element a key, which stays the same from frame to frame and so can glide.
+// Keeps one DOM element per key across updates, so that CSS transitions can animate it.
 function keep(kept, parent, keys, make) {
   for (const [key, old] of kept) {
     if (!keys.includes(key)) {
@@ -67,7 +67,7 @@ function keep(kept, parent, keys, make) {
 
 // ---------------------------------------------------------------- the tree
 
-// Column and row of each node: the master on top, below each node those that follow it, strays beside them.
+// Column and row of each node: the master on top, replicas below their upstream, unlinked nodes below the master.
 function layOut(nodes, top) {
   const places = new Map();
   let columns = 0;
@@ -80,7 +80,7 @@ function layOut(nodes, top) {
     spot.column = spots.length ? (spots[0].column + spots.at(-1).column) / 2 : columns++;
     return spot;
   }
-  // Whoever is left after the top follows in a circle.
+  // Nodes that cannot be reached from the top node form a replication cycle.
   [top, ...nodes].forEach(node => node && !places.has(node.name) && place(node, node === top ? 0 : 1));
   return {places, columns};
 }
@@ -90,7 +90,7 @@ const links = new Map();
 let topName = '';
 
 function drawTree(set, hasControls) {
-  // Between two masters the old one keeps its place.
+  // During a failover, the old master stays on top until there is a new one.
   topName = set.clientsReach || topName;
   const top = set.nodes.find(node => node.name === topName) ?? set.nodes[0];
   const {places, columns} = layOut(set.nodes, top);
@@ -116,7 +116,7 @@ function drawTree(set, hasControls) {
   if (top) {
     const x = middle(top.name);
     setPixels(byId('clients'), {left: x});
-    say(byId('clients'), `clients at ${set.entrance}${set.clientsReach ? '' : ' reach no master'}`);
+    setText(byId('clients'), `clients at ${set.entrance}${set.clientsReach ? '' : ' reach no master'}`);
     lines.set('', {tone: set.clientsReach && top.said ? 'good' : 'bad', ends: [x, CLIENTS.height, x, upper(top.name)]});
   }
   drawLinks(lines);
@@ -150,20 +150,20 @@ function drawLinks(lines) {
 
 function drawNode(card, {name, ready, said, silence, kubernetesNode, zone, panel}) {
   const part = selector => card.querySelector(selector);
-  const isHeard = said && !panel.fault;
+  const isReachable = said && !panel.fault;
   card.dataset.name = name;
-  card.className = `node ${isHeard ? ROLE_TONES[said.role] ?? 'warn' : 'bad silent'}`;
-  say(part('h3'), name);
-  say(part('.role'), panel.fault || (said?.role ?? 'no answer'));
-  say(part('.placement'), [kubernetesNode, zone].filter(Boolean).join(' · '));
-  if (isHeard) {
+  card.className = `node ${isReachable ? ROLE_TONES[said.role] ?? 'warn' : 'bad silent'}`;
+  setText(part('h3'), name);
+  setText(part('.role'), panel.fault || (said?.role ?? 'no answer'));
+  setText(part('.placement'), [kubernetesNode, zone].filter(Boolean).join(' · '));
+  if (isReachable) {
     drawMemory(part('.memory'), said.memory);
     const follows = said.role === 'replica';
-    say(part('.offset'), count(said.offset));
-    say(part('.second-name'), follows ? 'lag' : 'writes');
-    say(part('.second'), !follows ? said.writes : said.lagBytes === null ? '–' : size(said.lagBytes));
+    setText(part('.offset'), count(said.offset));
+    setText(part('.second-name'), follows ? 'lag' : 'writes');
+    setText(part('.second'), !follows ? said.writes : said.lagBytes === null ? '–' : size(said.lagBytes));
   }
-  say(part('.note'), isHeard ? [describe(said), said.delay || (ready ? '' : 'not ready')].filter(Boolean).join(', ') : panel.sentence || silence);
+  setText(part('.note'), isReachable ? [describe(said), said.delay || (ready ? '' : 'not ready')].filter(Boolean).join(', ') : panel.sentence || silence);
   fill(part('.buttons'), panel.buttons, words => words.map(word => button(name, word)));
 }
 
@@ -173,7 +173,7 @@ function drawMemory(part, memory) {
     const percent = 100 * memory.usedBytes / memory.maxBytes;
     part.className = `memory ${percent >= MEMORY_PERCENT.bad ? 'bad' : percent >= MEMORY_PERCENT.warn ? 'warn' : 'calm'}`;
     part.title = `used_memory is ${Math.round(percent)} % of maxmemory`;
-    say(part.querySelector('.amount'), `${size(memory.usedBytes)} of ${size(memory.maxBytes)}`);
+    setText(part.querySelector('.amount'), `${size(memory.usedBytes)} of ${size(memory.maxBytes)}`);
     part.querySelector('.gauge div').style.width = `${percent}%`;
   }
 }
@@ -181,9 +181,9 @@ function drawMemory(part, memory) {
 function describe({role, epoch, upstream, link}) {
   switch (role) {
     case 'master': return `leads epoch ${epoch}`;
-    case 'replica': return `${{up: 'follows', sync: 'copies'}[link] ?? 'no link to'} ${upstream}`;
-    case 'fenced': return 'waits for the next master';
-    default: return 'waits for its part';
+    case 'replica': return `${{up: 'follows', sync: 'syncing from'}[link] ?? 'no link to'} ${upstream}`;
+    case 'fenced': return 'waiting for a new master';
+    default: return 'waiting for a role';
   }
 }
 
@@ -193,14 +193,14 @@ function button(node, word) {
   made.title = BUTTONS[word][1];
   made.onclick = async () => {
     const refusal = await fetch(`nodes/${node}/${word}`, {method: 'POST'})
-        .then(answer => answer.ok ? '' : answer.text(), () => 'rrs local does not answer');
+        .then(answer => answer.ok ? '' : answer.text(), () => 'Cannot reach rrs local. Check that it is still running.');
     byId('refusal').hidden = !refusal;
-    say(byId('refusal'), refusal);
+    setText(byId('refusal'), refusal);
   };
   return made;
 }
 
-// ---------------------------------------------------------------- what was
+// ---------------------------------------------------------------- failovers and events
 
 function failover({epoch, kind, from, to, reason, outcome, at, spans, totalMillis}) {
   const bars = spans.map(({stage, millis}) => {
@@ -210,16 +210,16 @@ function failover({epoch, kind, from, to, reason, outcome, at, spans, totalMilli
   });
   return element('li', '',
       element('div', 'title',
-          element('h3', '', `${from || 'nobody'} → ${to || 'nobody'}`),
-          element('span', `pill ${to ? 'calm' : 'bad'}`, to ? kind : `${kind} given up`),
+          element('h3', '', `${from || 'none'} → ${to || 'none'}`),
+          element('span', `pill ${to ? 'calm' : 'bad'}`, to ? kind : `${kind} aborted`),
           element('span', 'quiet', `epoch ${epoch}`),
           clock(at),
           element('b', 'total', totalMillis < 0 ? 'time unknown' : `${count(totalMillis)} ms`)),
       element('div', 'bar', ...bars),
       element('div', 'spans', ...spans.map(({stage, millis}) =>
         element('span', stage, `${stage === 'route' ? 'then ' : ''}${stage} ${count(millis)} ms`))),
-      element('p', 'why', element('b', '', 'Why '), reason),
-      element('p', 'why', element('b', '', to ? 'Who ' : 'End '), outcome));
+      element('p', 'why', element('b', '', 'Cause '), reason),
+      element('p', 'why', element('b', '', 'Result '), outcome));
 }
 
 function event({at, reason, warning, message}) {
@@ -230,7 +230,7 @@ function stage({stage, sentence}) {
   return element('div', stage, element('dt', '', stage), element('dd', '', sentence));
 }
 
-// ---------------------------------------------------------------- the whole
+// ---------------------------------------------------------------- the page
 
 function draw({sets, set, controls, stages}) {
   byId('nothing').hidden = Boolean(set);
@@ -246,13 +246,13 @@ function draw({sets, set, controls, stages}) {
     return;
   }
   document.title = `${set.id}: ${set.phase}`;
-  say(byId('name'), set.id);
-  say(byId('phase'), set.phase);
+  setText(byId('name'), set.id);
+  setText(byId('phase'), set.phase);
   byId('phase').className = `pill ${phaseTone(set.phase)}`;
-  say(byId('phase-reason'), set.phaseReason);
-  say(byId('facts'), `epoch ${set.epoch} · ${set.durability} · ${set.topology}`);
+  setText(byId('phase-reason'), set.phaseReason);
+  setText(byId('facts'), `epoch ${set.epoch} · ${set.durability} · ${set.topology}`);
   byId('hint').hidden = !controls;
-  say(byId('load'), `while sleep 0.1; do redis-cli -p ${set.entrance.replace('port ', '')} incr counter; done`);
+  setText(byId('load'), `while sleep 0.1; do redis-cli -p ${set.entrance.replace('port ', '')} incr counter; done`);
   drawTree(set, controls);
   byId('no-failover').hidden = set.failovers.length > 0;
   fill(byId('failovers'), set.failovers, all => all.map(failover));
@@ -263,13 +263,13 @@ function draw({sets, set, controls, stages}) {
 function showConnection(isLive) {
   document.body.classList.toggle('stale', !isLive);
   byId('connection').className = isLive ? 'good' : 'bad';
-  say(byId('connection'), isLive ? 'live' : 'not connected');
+  setText(byId('connection'), isLive ? 'live' : 'not connected');
 }
 
 let source;
 let retry;
 
-// A hidden tab gives up its stream: a browser has only six connections to one address.
+// A hidden tab closes its event stream, because browsers allow only six connections per origin.
 function listen() {
   source?.close();
   clearTimeout(retry);
@@ -283,7 +283,7 @@ function listen() {
   };
   source.onerror = () => {
     showConnection(false);
-    // The browser tries again by itself, but not after a refusal.
+    // EventSource reconnects automatically, except after an HTTP error.
     if (source.readyState === EventSource.CLOSED) {
       retry = setTimeout(listen, RETRY_MILLIS);
     }
