@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Handles `spec.source` in local mode. Command annotations cannot be removed from the user's file, so a consumed one
-/// is ignored until the file is saved again. Confined to the reconcile thread.
+/// Replicates from an external Redis server (`spec.source`) under `rrs local`. One-shot command annotations, such as
+/// the cut-over request, cannot be removed from the user's manifest file, so an executed one is ignored until the file
+/// is saved again. Confined to the reconcile thread.
 final class LocalSource {
     private final SourceSync keeper;
     private final Set<String> usedUp = new HashSet<>();
@@ -35,7 +36,7 @@ final class LocalSource {
     static Optional<Problem> problem(RedisReplicaSetSpec spec) {
         return Optional.ofNullable(spec.source())
                 .filter(source -> access(source) instanceof SourceAccess.Lacking)
-                .map(_ -> new Problem("spec.source", "no Secret, since rrs local has none", "the name of one"));
+                .map(_ -> new Problem("spec.source", "no Secret reference (rrs local does not support Secrets)", "a Secret name"));
     }
 
     private static SourceAccess access(SourceSpec source) {
@@ -46,6 +47,8 @@ final class LocalSource {
         return keeper.nextReconcile(latest);
     }
 
+    /// Runs one reconcile of the replication from the external server in `spec.source`.
+    ///
     /// @param before the current `status.source`
     /// @param wakeup called to request another reconcile immediately
     SourceSync.Result reconcile(RedisReplicaSet set, ClusterView view, @Nullable SourceStatus before, Runnable wakeup) {

@@ -33,7 +33,7 @@ final class LocalStop {
         clearPeers(nodes);
         end(nodes.stream().filter(this::isMaster).toList());
         end(nodes);
-        display.printLine("All nodes have ended");
+        display.printLine("All nodes have stopped");
     }
 
     private boolean isMaster(NodeProcess node) {
@@ -55,7 +55,8 @@ final class LocalStop {
                 NodeConnection.open(LocalSet.HOST, node.command().port(), local.password(), COMMAND)) {
             connection.call(COMMAND, List.of("REPLICASET", "PEERS", local.setId()));
         } catch (IOException gone) {
-            // Ignore: at worst the node waits briefly for a successor before it exits.
+            // Ignore an unreachable node: if it keeps its peer list, it only waits briefly for a new master before it
+            // exits.
         }
     }
 

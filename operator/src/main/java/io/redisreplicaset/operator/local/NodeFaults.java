@@ -41,7 +41,7 @@ final class NodeFaults implements Controls, AutoCloseable {
         return switch (faults.get(process)) {
             case null -> new Panel("", "", List.of(Button.KILL, Button.FREEZE, Button.CUT_OFF));
             case Frozen _ ->
-                new Panel("frozen", "Its sockets are open, and it says nothing.", List.of(Button.KILL, Button.THAW));
+                new Panel("frozen", "Its sockets are open, but it does not respond.", List.of(Button.KILL, Button.THAW));
             case CutOff(NodePartition _, AtomicReference<String> belief) ->
                 new Panel("cut off", String.valueOf(belief.get()), List.of(Button.KILL, Button.RECONNECT));
         };
@@ -63,7 +63,7 @@ final class NodeFaults implements Controls, AutoCloseable {
                 case THAW, RECONNECT -> end(process.get());
             }
         } catch (IOException failed) {
-            throw new Refused(button.word() + " did not work for " + node + ": " + PlainReason.of(failed), failed);
+            throw new Refused(button.word() + " failed for " + node + ": " + PlainReason.of(failed), failed);
         }
     }
 

@@ -84,11 +84,11 @@ final class NodePartition {
         try (NodeConnection node = open()) {
             StatusMap status = StatusMap.of(call(node, List.of("REPLICASET", "STATUS")));
             if (status.flag("writesOpen")) {
-                return "It still thinks that it is master, and takes writes.";
+                return "It still acts as master and accepts writes.";
             }
             return status.text("role").equals(NodeRole.MASTER.word())
-                    ? "It hears nobody, and has closed its writes by itself."
-                    : "It runs, and hears nobody.";
+                    ? "It cannot reach its peers and has stopped accepting writes."
+                    : "It is running but cannot reach its peers.";
         } catch (IOException | StatusMap.MissingField silent) {
             return "";
         }

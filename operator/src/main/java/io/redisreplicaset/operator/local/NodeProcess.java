@@ -39,7 +39,8 @@ final class NodeProcess {
     private final CountDownLatch deleted = new CountDownLatch(1);
     private final CountDownLatch gone = new CountDownLatch(1);
     private volatile @Nullable Process process;
-    /// The process that passed the readiness probe. Not a boolean, so that a late result cannot apply to its successor.
+    /// The process that passed the readiness probe. Not a boolean, so that a late probe result cannot mark a
+    /// restarted process as ready.
     private volatile @Nullable Process ready;
     private volatile Optional<NodeFailure> trouble = Optional.empty();
 
@@ -171,9 +172,9 @@ final class NodeProcess {
             onChange.run();
             int code = started.waitFor();
             if (!isDeleting() && code != 0) {
-                String sentence = command.name() + " ended with " + how(code);
+                String sentence = command.name() + " exited with " + how(code);
                 trouble = Optional.of(new NodeFailure(sentence, code < SIGNALS));
-                onFailure.accept(sentence + "; it is started again");
+                onFailure.accept(sentence + "; restarting it");
             }
         } catch (IOException failed) {
             String sentence = command.name() + " could not be started: " + PlainReason.of(failed);
@@ -186,7 +187,7 @@ final class NodeProcess {
         if (code > SIGNALS) {
             return "signal " + (code - SIGNALS);
         }
-        // A node that refuses to start says why in one line on its standard error.
+        // Quote the last log line if the node refused to start, because it prints the reason there.
         return "code " + code
                 + (code == REFUSED ? log.lastLine().map(line -> ": " + line).orElse("") : "; see " + log.path());
     }

@@ -61,7 +61,8 @@ final class PlainDisplay implements Display {
         }
     }
 
-    /// Whether the replica set is stable. Also checks the node list, which lags briefly behind `status.master`.
+    /// Whether the replica set is Running, all nodes are ready, and `status.nodes`, which can lag briefly, names
+    /// the same master as `status.master`.
     private static boolean isStable(RedisReplicaSet set) {
         RedisReplicaSetStatus status = set.getStatus();
         List<String> masters = status.nodes().stream()

@@ -22,7 +22,8 @@ final class ProfileFile implements ProfileStore {
     private RuntimeConfig stored;
     private boolean isWritten;
 
-    /// Starts from the spec and ignores any existing file, because no node survives from an earlier run.
+    /// Builds the initial configuration from the spec. An existing file is ignored, because no node process
+    /// survives from an earlier run.
     ProfileFile(Path file, Supplier<RedisReplicaSetSpec> spec, Instant now) {
         this.file = file;
         this.spec = spec;

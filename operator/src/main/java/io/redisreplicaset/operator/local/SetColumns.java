@@ -35,7 +35,8 @@ final class SetColumns {
 
     private SetColumns() {}
 
-    /// Formats the replica set's table. The source columns appear only with a source, since the rest fills a terminal.
+    /// Formats the replica set as a header and one row. SOURCE and SOURCE-LAG appear only if it replicates from an
+    /// external server, because the other columns already fill a terminal's width.
     static List<String> set(RedisReplicaSet set, Instant now) {
         List<String> header = new ArrayList<>(SET_HEADER);
         List<String> row = new ArrayList<>(row(set, now));

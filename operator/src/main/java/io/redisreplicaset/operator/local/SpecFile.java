@@ -95,18 +95,18 @@ final class SpecFile {
         RedisReplicaSet before = accepted;
         List<Problem> problems = new ArrayList<>(IntentReader.problems(set));
         if (set.getSpec().tls() != null) {
-            problems.add(new Problem("spec.tls", "nothing, since rrs local has no Secrets", "a request for TLS"));
+            problems.add(new Problem("spec.tls", "no value (rrs local does not support Secrets)", "TLS settings"));
         }
         String snapshot = set.getSpec().persistence().fromVolumeSnapshot();
         if (snapshot != null) {
             problems.add(
-                    new Problem("spec.persistence.fromVolumeSnapshot", "nothing, since rrs local has none", snapshot));
+                    new Problem("spec.persistence.fromVolumeSnapshot", "no value (rrs local does not support VolumeSnapshots)", snapshot));
         }
         if (set.getSpec().backup() != null) {
-            problems.add(new Problem("spec.backup", "nothing, since rrs local has no Jobs", "a store"));
+            problems.add(new Problem("spec.backup", "no value (rrs local does not support Jobs)", "backup settings"));
         }
         if (set.getSpec().bootstrap() != null) {
-            problems.add(new Problem("spec.bootstrap", "nothing, since rrs local has no backups", "a backup"));
+            problems.add(new Problem("spec.bootstrap", "no value (rrs local does not support backups)", "a backup"));
         }
         LocalSource.problem(set.getSpec()).ifPresent(problems::add);
         if (before != null) {
@@ -115,7 +115,7 @@ final class SpecFile {
             if (!name.equals(set.getMetadata().getName())) {
                 problems.add(new Problem(
                         "metadata.name",
-                        name + " for as long as it runs",
+                        name + " (a running set cannot be renamed)",
                         set.getMetadata().getName()));
             }
         }

@@ -24,7 +24,8 @@ import java.util.UUID;
 ///
 /// Thread-safe.
 final class StateFile {
-    /// The size of the reserve file: many times the state of the largest replica set.
+    /// The size of the placeholder file that is deleted to free space on a full disk. Many times the largest state
+    /// file.
     private static final int RESERVE_BYTES = 256 * 1024;
 
     /// @param setId generated once, when the data directory is created
@@ -44,8 +45,7 @@ final class StateFile {
     static StateFile open(Path file, boolean isNew) throws LocalRunException {
         if (!isNew && !Files.exists(file)) {
             throw new LocalRunException(
-                    file + " is gone, and the nodes beside it belong to the set that it knew: put it back"
-                            + " from a copy, or remove the folder to begin anew without their data");
+                    file + " is missing, but the directory contains node data. Restore the file from a " + "backup, or delete the directory to start again with no data");
         }
         State fresh = new State(UUID.randomUUID().toString(), 1, Instant.now(), RedisReplicaSetStatus.empty());
         try {
@@ -60,7 +60,7 @@ final class StateFile {
         } catch (IOException | RuntimeException unreadable) {
             throw new LocalRunException(
                     file + " cannot be used: " + firstLine(unreadable)
-                            + ". It says who was master, so it is left as it is; to begin anew, remove its folder",
+                            + ". It records which node was master, so it was left unchanged. To start again " + "with no data, delete its directory",
                     unreadable);
         }
     }
@@ -70,7 +70,7 @@ final class StateFile {
         // Validate now, so that missing or invalid fields fail at startup and not on first use.
         boolean isWhole = read != null && read.setId() != null && read.createdAt() != null && read.status() != null;
         if (!isWhole || read.setId().isEmpty()) {
-            throw new IOException("it is not whole");
+            throw new IOException("required fields are missing");
         }
         SetRecord _ = StatusRecordCodec.read(String.valueOf(read.version()), read.status());
         return read;
@@ -108,7 +108,7 @@ final class StateFile {
                 Files.write(reserve(), new byte[RESERVE_BYTES]);
             }
         } catch (IOException stillFull) {
-            // Ignore: a partly written reserve file is better than none.
+            // Ignore a full disk: even a partly written file reserves some space for the next state update.
         }
     }
 

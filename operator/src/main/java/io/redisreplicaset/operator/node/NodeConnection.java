@@ -30,7 +30,8 @@ public final class NodeConnection implements AutoCloseable {
     private final PushbackInputStream in;
     private final RespReader reader;
 
-    /// The login with the password that the node proved it knows; empty before authentication.
+    /// The credentials that this connection authenticated with, out of the candidate passwords; empty before
+    /// authentication.
     private Optional<NodeLogin> proven = Optional.empty();
 
     private NodeConnection(Socket socket, Socket outermost) throws IOException {
@@ -116,7 +117,7 @@ public final class NodeConnection implements AutoCloseable {
         send(login.hello());
         RespReply answer = read(left(deadline), timeout);
         if (answer instanceof RespReply.Failure(String error)) {
-            throw new ProtocolException("no node of this set: it refuses the login with " + error);
+            throw new ProtocolException("not a data node of this set: it rejected the login with " + error);
         }
         String said = answer instanceof RespReply.Text(String text) ? text : "";
         proven = passwords.stream()
@@ -125,12 +126,12 @@ public final class NodeConnection implements AutoCloseable {
                 .findFirst();
         Optional<List<String>> proof = proven.flatMap(each -> each.proof(said));
         if (proof.isEmpty()) {
-            throw new ProtocolException("it does not prove that it is a node of this set: it has another password, or "
+            throw new ProtocolException("the peer failed to authenticate as a data node of this set: it has a different " + "password, or "
                     + login.address() + " is a translated address");
         }
         send(proof.get());
         if (read(left(deadline), timeout) instanceof RespReply.Failure(String error)) {
-            throw new ProtocolException("the node does not take the proof of the set's password: " + error);
+            throw new ProtocolException("the node rejected the proof of the set's password: " + error);
         }
     }
 

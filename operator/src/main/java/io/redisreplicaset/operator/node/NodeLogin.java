@@ -95,7 +95,7 @@ record NodeLogin(SetUser user, String password, String address, String nonce) {
             sealed.writeBytes(cipher.doFinal(text.getBytes(StandardCharsets.UTF_8)));
             return Base64.getEncoder().encodeToString(sealed.toByteArray());
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has AES-GCM", missing);
+            throw new IllegalStateException("this JVM does not support AES-GCM", missing);
         }
     }
 
@@ -105,7 +105,7 @@ record NodeLogin(SetUser user, String password, String address, String nonce) {
             mac.init(new SecretKeySpec(password.getBytes(StandardCharsets.UTF_8), ALGORITHM));
             return mac.doFinal(signed.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, missing);
+            throw new IllegalStateException("this JVM does not support " + ALGORITHM, missing);
         }
     }
 

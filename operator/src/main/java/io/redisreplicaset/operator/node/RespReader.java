@@ -78,7 +78,7 @@ final class RespReader {
             throw new EOFException("a bulk reply of " + length + " bytes was cut off");
         }
         if (bytes[length] != '\r' || bytes[length + 1] != '\n') {
-            throw new ProtocolException("a bulk reply of " + length + " bytes does not end behind them");
+            throw new ProtocolException("a bulk reply of " + length + " bytes is not terminated by CRLF");
         }
         return new RespReply.Bulk(new String(bytes, 0, length, StandardCharsets.UTF_8));
     }

@@ -29,7 +29,7 @@ public interface Controls {
         }
     }
 
-    /// Never blocks.
+    /// Returns the data node's injected fault and the buttons available for it. Never blocks.
     Panel panel(String node);
 
     /// Executes the button's action, and blocks until it has taken effect.

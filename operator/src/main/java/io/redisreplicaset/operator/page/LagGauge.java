@@ -23,7 +23,9 @@ final class LagGauge {
         }
     }
 
-    /// @return empty unless the master's last sample up to `at` has the replica's history epoch
+    /// Returns the replica's lag in bytes, relative to the master's last offset sampled at or before `at`.
+    ///
+    /// @return empty if there is no such sample, or if the two offsets belong to different epochs (master terms)
     synchronized Optional<Long> bytesBehind(HistoryPosition replica, Instant at) {
         return Optional.ofNullable(master.floorEntry(at))
                 .map(Map.Entry::getValue)

@@ -129,7 +129,7 @@ public final class PageServer implements AutoCloseable {
 
     private void stream(HttpExchange exchange, DashboardSource showcase) throws IOException, InterruptedException {
         if (!viewers.enter()) {
-            respond(exchange, HTTP_UNAVAILABLE, TEXT, SseSubscribers.MAX_VIEWERS + " browsers look on already");
+            respond(exchange, HTTP_UNAVAILABLE, TEXT, SseSubscribers.MAX_VIEWERS + " browsers are already connected, which is the limit");
             return;
         }
         try {
@@ -165,7 +165,7 @@ public final class PageServer implements AutoCloseable {
             throws IOException {
         Optional<Button> button = Button.of(word);
         if (showcase.controls().isEmpty()) {
-            respond(exchange, HTTP_FORBIDDEN, TEXT, "this page only shows");
+            respond(exchange, HTTP_FORBIDDEN, TEXT, "this dashboard is read-only");
         } else if (button.isEmpty()) {
             respond(exchange, HTTP_NOT_FOUND, TEXT, "there is no button '" + word + "'");
         } else {
@@ -206,7 +206,7 @@ public final class PageServer implements AutoCloseable {
             try {
                 return MAPPER.writeValueAsString(frame);
             } catch (JsonProcessingException bug) {
-                throw new IllegalStateException("a frame holds only plain values", bug);
+                throw new IllegalStateException("cannot serialize the dashboard state to JSON", bug);
             }
         }
     }

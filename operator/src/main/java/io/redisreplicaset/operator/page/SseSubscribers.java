@@ -39,7 +39,8 @@ final class SseSubscribers {
         Map.copyOf(lastWrites).forEach((viewer, lastWrite) -> {
             if (lastWrite.plus(STALLED).isBefore(now)) {
                 lastWrites.remove(viewer);
-                // The interrupt closes the channel on which the thread is blocked.
+                // Disconnect the stalled browser: the interrupt closes the socket channel that its thread is blocked
+                // writing to.
                 viewer.interrupt();
             }
         });

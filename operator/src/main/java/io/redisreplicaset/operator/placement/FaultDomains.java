@@ -58,7 +58,8 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                 : Math.max(voters.writeQuorum(), voters.electionQuorum());
     }
 
-    /// The condition `FaultTolerant`.
+    /// Builds the `FaultTolerant` status condition: whether the set survives the loss of any one Kubernetes node or
+    /// zone.
     public SetCondition condition(long generation) {
         Finding finding = concentration()
                 .or(this::shortage)
@@ -116,7 +117,7 @@ public record FaultDomains(ClusterView view, List<Member> members, boolean isMul
                         false,
                         "VotersMissing",
                         available.size() + " of " + view.intent().replicas()
-                                + " data nodes vote and answer, so one more loss can block the set"));
+                                + " data nodes are reachable voters, so one more loss can block the set"));
     }
 
     private static long largest(List<Member> members, Function<Member, Optional<String>> domain) {

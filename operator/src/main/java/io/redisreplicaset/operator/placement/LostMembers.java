@@ -24,7 +24,8 @@ import java.util.Optional;
 /// different voter identity. For the same reason a pod is never restarted on its existing volume until Kubernetes has
 /// confirmed that the old pod terminated.
 public final class LostMembers {
-    /// The decision for one member. The message is used in the status and in an Event.
+    /// Whether to replace a data node on a lost Kubernetes node now, or to wait. The message goes into the status
+    /// and an Event.
     public sealed interface Decision {
         Member member();
 
@@ -36,7 +37,8 @@ public final class LostMembers {
         record Replace(Member member, String message) implements Decision {}
     }
 
-    /// Tracked per pod UID, so a new pod gets the full timeout, including after hibernation or replacement.
+    /// Since when a pod has been unreachable. Includes the pod UID, so that a new pod of the same name, after
+    /// hibernation or replacement, gets the full timeout before it is replaced.
     private record Outage(String podUid, Instant since) {}
 
     private final Map<String, Outage> outages = new HashMap<>();
@@ -99,8 +101,8 @@ public final class LostMembers {
         return new Decision.Replace(member, where + ", and has been silent for " + seconds + " s");
     }
 
-    /// Whether the member's data may be discarded. The only pod of a set without volumes has no other copy to wait for:
-    /// it restarts empty, as after any deletion.
+    /// Whether this data node's data may be discarded, because another node is a serving master with all committed
+    /// writes. Also true for the only pod of a set without volumes, which restarts empty after any deletion.
     private static boolean isDispensable(ClusterView view, Member member) {
         SetRecord record = view.record();
         if (view.intent().replicas() == 1 && view.observed().nodes().size() == 1) {

@@ -19,13 +19,15 @@ public record Member(
 
     /// How a member may be moved for rebalancing, ordered from least to most movable.
     public enum Mobility {
-        /// The pod is pinned by its volume or its affinity, or an earlier release created it.
+        /// The pod must not be moved: its volume or affinity ties it to its Kubernetes node, or an earlier
+        /// operator release created it.
         NONE,
 
         /// The pod may be replaced. It keeps its volume, if it has one.
         POD,
 
-        /// The volume replaced a lost one and was provisioned wherever capacity was free, so it may be replaced too.
+        /// Both the pod and its volume may be replaced. Applies to a volume that itself replaced a lost one,
+        /// and was provisioned wherever capacity was free.
         POD_AND_VOLUME
     }
 }

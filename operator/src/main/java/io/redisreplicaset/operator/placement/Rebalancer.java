@@ -25,7 +25,10 @@ public final class Rebalancer {
     /// A ready Kubernetes node that the set's pods may be scheduled on.
     public record Destination(String host, Optional<String> zone) {}
 
-    /// @param replacesVolume true if an earlier move ended on the same Kubernetes node, so the volume pins the pod
+    /// A decision to move a data node's pod to another Kubernetes node.
+    ///
+    /// @param replacesVolume true if the pod returned to the same Kubernetes node after an earlier move, which
+    ///     shows that its volume is tied to that node
     public record Move(Member member, Destination to, boolean replacesVolume) {}
 
     private final Set<Destination> tried = new HashSet<>();
@@ -101,7 +104,7 @@ public final class Rebalancer {
         Instant now = view.now();
         Move before = last;
         if (before != null && before.member().equals(member)) {
-            // The pod is still the same, so the move has not been carried out yet.
+            // Return the previous move again: the pod has not been replaced, so that move is still pending.
             return Optional.of(before);
         }
         boolean cameBack = before != null

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs backup SET`
+/// `kubectl rrs backup SET`: creates a `RedisReplicaSetBackup` and waits for it to complete.
 @Command(name = "backup", description = "Takes a backup to the store of spec.backup, and waits for it.")
 final class BackupCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -30,17 +30,17 @@ final class BackupCommand implements Callable<Integer> {
     @Mixin
     private SetOptions choice = new SetOptions();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Of the backup. Default: the set's, and five letters.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Backup name. Default: the set's name and a random suffix.")
     private @Nullable String name;
 
-    @Option(names = "--no-wait", description = "Only ask for it.")
+    @Option(names = "--no-wait", description = "Returns as soon as the backup is requested.")
     private boolean onlyAsks;
 
     @Override
     public Integer call() throws PluginException, InterruptedException {
         try (NamedSet named = choice.open()) {
             if (named.read().getSpec().backup() == null) {
-                throw new PluginException(named.name() + " has no spec.backup.store that says where backups go");
+                throw new PluginException(named.name() + " has no spec.backup.store. Configure one to take backups");
             }
             ObjectMeta metadata = new ObjectMetaBuilder()
                     .withNamespace(named.namespace())
@@ -65,7 +65,7 @@ final class BackupCommand implements Callable<Integer> {
         String lastMessage = "";
         while (true) {
             BackupStatus status = Optional.ofNullable(backup.get())
-                    .orElseThrow(() -> new PluginException("somebody has deleted the backup"))
+                    .orElseThrow(() -> new PluginException("the backup was deleted before it completed"))
                     .getStatus();
             BackupPhase phase = status.phase();
             if (phase == BackupPhase.FAILED) {
@@ -73,7 +73,7 @@ final class BackupCommand implements Callable<Integer> {
             }
             if (phase == null && System.nanoTime() - began > TIMEOUT.toNanos()) {
                 throw new PluginException(
-                        "no operator has answered within " + TIMEOUT.toSeconds() + " s; the request stands");
+                        "the operator did not respond within " + TIMEOUT.toSeconds() + " s; the request is still pending");
             }
             if (phase != null && !status.message().equals(lastMessage)) {
                 lastMessage = status.message();

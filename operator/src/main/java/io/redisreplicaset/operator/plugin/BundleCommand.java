@@ -42,10 +42,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs support-bundle SET`. No Secret is even read, so none can end up in it.
+/// `kubectl rrs support-bundle SET`: collects diagnostics into a zip file. It never reads a Secret, so none can end up
+/// in the file.
 @Command(
         name = "support-bundle",
-        description = "A zip of the set's objects, Events, logs and metrics, and the operator's log. It has no Secret.")
+        description = "Writes the set's objects, Events, logs and metrics, and the operator's log, to a" + " zip file. Secrets are excluded.")
 final class BundleCommand implements Callable<Integer> {
     private static final int LOG_LINES = 10_000;
     private static final String OPERATOR_CONTAINER = "operator";
@@ -68,10 +69,10 @@ final class BundleCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "It must not exist yet. Default: <set>-<time>.zip")
+            description = "The zip file to create; must not exist. Default: <set>-<time>.zip")
     private @Nullable Path output;
 
-    @Option(names = "--operator-namespace", paramLabel = "NAMESPACE", description = "Default: it is looked for in all.")
+    @Option(names = "--operator-namespace", paramLabel = "NAMESPACE", description = "The operator's namespace. Default: search all namespaces.")
     private @Nullable String operatorNamespace;
 
     @Override
@@ -88,7 +89,7 @@ final class BundleCommand implements Callable<Integer> {
                 addOperators(bundle, named.client());
                 missing = bundle.missing();
             }
-            String lacks = missing == 0 ? "" : "; " + Bundle.MISSING + " in it names what could not be had";
+            String lacks = missing == 0 ? "" : "; " + Bundle.MISSING + " in the archive lists what could not be collected";
             spec.commandLine().getOut().println("Wrote " + file + lacks);
             return 0;
         }
@@ -101,7 +102,7 @@ final class BundleCommand implements Callable<Integer> {
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))));
         } catch (FileAlreadyExistsException exists) {
-            throw new PluginException("--output: " + file + " exists already");
+            throw new PluginException("--output: " + file + " already exists");
         }
     }
 

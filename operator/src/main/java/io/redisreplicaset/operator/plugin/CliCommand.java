@@ -24,18 +24,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `kubectl rrs cli SET [-- WORD…]`. Runs the local redis-cli, because the data node image has no shell or client.
-@Command(name = "cli", description = "This machine's redis-cli at the master, logged in as the applications are.")
+@Command(name = "cli", description = "Runs the local redis-cli against the master, as the default user.")
 final class CliCommand implements Callable<Integer> {
     @Mixin
     private SetOptions choice = new SetOptions();
 
-    @Parameters(index = "1..*", paramLabel = "WORD", description = "For the client: a command; after -- options too.")
+    @Parameters(index = "1..*", paramLabel = "WORD", description = "Arguments for the client. Put its options after --.")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Another node than the master.")
+    @Option(names = "--node", paramLabel = "NODE", description = "The data node to connect to. Default: the master.")
     private @Nullable String node;
 
-    @Option(names = "--client", paramLabel = "PROGRAM", description = "Default: ${DEFAULT-VALUE}")
+    @Option(names = "--client", paramLabel = "PROGRAM", description = "The client program. Default: ${DEFAULT-VALUE}")
     private String program = "redis-cli";
 
     @Override
@@ -61,7 +61,8 @@ final class CliCommand implements Callable<Integer> {
         }
     }
 
-    /// While `default` needs no password, AUTH fails unless it names the user.
+    /// Returns the redis-cli arguments, adding `--user default` if that user needs no password: AUTH with only a
+    /// password would fail then.
     static List<String> arguments(RedisReplicaSet set, List<String> words) {
         return set.getSpec().allowsPasswordless()
                 ? Stream.concat(Stream.of("--user", "default"), words.stream()).toList()
@@ -76,7 +77,7 @@ final class CliCommand implements Callable<Integer> {
             Optional<Throwable> failure = way.getServerThrowables().stream().findFirst();
             if (code != 0 && failure.isPresent()) {
                 throw new PluginException(
-                        "no port-forward to " + target + ": " + PluginException.messageOf(failure.get()));
+                        "cannot port-forward to " + target + ": " + PluginException.messageOf(failure.get()));
             }
             return code;
         }

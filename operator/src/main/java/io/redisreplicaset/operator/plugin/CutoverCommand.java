@@ -16,13 +16,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs cutover SET`
-@Command(name = "cutover", description = "Moves the writes from spec.source to the set, which loses none of them.")
+/// `kubectl rrs cutover SET`: ends a migration by moving writes from the external server in `spec.source` to the set.
+@Command(name = "cutover", description = "Moves writes from spec.source to the set without losing any.")
 final class CutoverCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /// The operator writes Events asynchronously, so the failure Event may appear after the annotation is removed.
+    /// How long to wait for the Event that explains a failed cut-over. The operator writes Events asynchronously,
+    /// so it may appear after the request annotation is removed.
     private static final Duration EVENT_DELAY = Duration.ofSeconds(1);
 
     @Spec
@@ -33,12 +34,12 @@ final class CutoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--unfenced",
-            description = "For a source that can't be closed for writes. You have stopped all who write to it.")
+            description = "For a source whose writes cannot be blocked. Stop all its writers first.")
     private boolean isUnfenced;
 
     @Option(
             names = "--force",
-            description = "For a source that is dead. The set opens with what it has, and the rest is lost.")
+            description = "For a source that is down. Writes that the set has not replicated are lost.")
     private boolean isForced;
 
     @Override
@@ -57,12 +58,12 @@ final class CutoverCommand implements Callable<Integer> {
         }
     }
 
-    /// Returns the annotation value. Fails if the cut-over cannot run now, because a pending request would run
-    /// unexpectedly once the set is repaired.
+    /// Returns the value of the annotation that requests the cut-over. Fails if the cut-over cannot run now,
+    /// because a pending request would run unexpectedly once the set is repaired.
     private String annotationValue(NamedSet named, RedisReplicaSet set) throws PluginException {
         Phase phase = set.getStatus().phase();
         if (phase == Phase.PAUSED || phase == Phase.INVALID) {
-            throw new PluginException("the operator leaves " + named.name() + " alone: "
+            throw new PluginException(named.name() + " cannot be cut over now: "
                     + set.getStatus().phaseReason());
         }
         SourceStatus source = set.getStatus().source();
@@ -73,7 +74,7 @@ final class CutoverCommand implements Callable<Integer> {
             return DesiredSource.FORCE + source.dataName();
         }
         if (source.state() != SourceState.FOLLOWING && source.state() != SourceState.CUTTING_OVER) {
-            throw new PluginException("wanted a set that follows its source. " + sourceMessage(set));
+            throw new PluginException("the set is not replicating from its source. " + sourceMessage(set));
         }
         return isUnfenced ? DesiredSource.UNFENCED : DesiredSource.SAFE;
     }
@@ -85,9 +86,9 @@ final class CutoverCommand implements Callable<Integer> {
         RedisReplicaSet set = named.read();
         while (set.getMetadata().getAnnotations().containsKey(DesiredSource.CUTOVER)) {
             if (System.nanoTime() - began > TIMEOUT.toNanos()) {
-                throw new PluginException("it is not finished after " + TIMEOUT.toSeconds() + " s. "
+                throw new PluginException("the cut-over is not finished after " + TIMEOUT.toSeconds() + " s. "
                         + sourceMessage(set)
-                        + ". The request stands; to take it back: kubectl -n " + named.namespace() + " annotate rrs "
+                        + ". The request is still pending; to cancel it: kubectl -n " + named.namespace() + " annotate rrs "
                         + named.name() + " " + DesiredSource.CUTOVER + "-");
             }
             Thread.sleep(POLL_INTERVAL);

@@ -46,12 +46,13 @@ final class FailoverText {
                 .flatMap(FailoverText::occurrences)
                 .sorted(Comparator.comparing(Line::at).thenComparingInt(line -> REASONS.indexOf(line.reason())))
                 .forEachOrdered(line -> lines.addAll(draw(line)));
-        lines.add("Failovers and switchovers since the set was made: " + status.failovers());
+        lines.add("Failovers and switchovers since the set was created: " + status.failovers());
         Optional.ofNullable(status.lastFailover()).map(StatusText::lastChange).ifPresent(lines::add);
         return lines;
     }
 
-    /// A repeated Event is aggregated and keeps only its first and last timestamps.
+    /// Returns timeline lines for the first and last occurrence of an Event. Kubernetes aggregates repeats and
+    /// keeps only those two timestamps.
     private static Stream<Line> occurrences(Event event) {
         return Stream.of(event.getFirstTimestamp(), event.getLastTimestamp())
                 .filter(Objects::nonNull)

@@ -7,10 +7,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs failovers SET`
+/// `kubectl rrs failovers SET`: prints a timeline of recent failovers and switchovers.
 @Command(
         name = "failovers",
-        description = "A time line of the set's failovers and switchovers, for as long as the cluster keeps Events.")
+        description = "Shows a timeline of the set's failovers and switchovers, from its Events.")
 final class FailoversCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

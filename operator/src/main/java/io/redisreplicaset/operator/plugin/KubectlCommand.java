@@ -6,10 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.ScopeType;
 
-/// `kubectl rrs`
+/// `kubectl rrs`: the plugin's top-level command, which only dispatches to subcommands.
 @Command(
         name = "kubectl rrs",
-        description = "Shows and steers the RedisReplicaSets of a cluster.",
+        description = "Inspects and manages the RedisReplicaSets of a cluster.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         sortOptions = false,

@@ -58,7 +58,7 @@ record NamedSet(KubernetesClient client, String namespace, String name) implemen
                 .filter(event -> reason.word().equals(event.getReason()))
                 .max(Comparator.comparing((Event event) -> Objects.requireNonNullElse(event.getLastTimestamp(), "")))
                 .map(event -> event.getMessage() + " (" + event.getLastTimestamp() + ")")
-                .orElse("the request was taken back or replaced");
+                .orElse("the request was cancelled or replaced");
     }
 
     void annotate(String annotation, String value) {

@@ -12,15 +12,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs promote SET NODE`
+/// `kubectl rrs promote SET NODE`: requests a switchover to that replica and waits for it.
 @Command(name = "promote", description = "Makes a replica the master by a switchover, which loses no write.")
 final class PromoteCommand implements Callable<Integer> {
-    /// Exceeds the time that the operator waits for a switchover target to become eligible.
+    /// How long to wait for the switchover. Longer than the operator itself waits for the replica to become eligible.
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /// The operator writes Events asynchronously, so the failure Event may appear after the annotation is removed.
+    /// How long to wait for the Event that explains a failed switchover. The operator writes Events asynchronously,
+    /// so it may appear after the request annotation is removed.
     private static final Duration EVENT_DELAY = Duration.ofSeconds(1);
 
     @Spec
@@ -29,7 +30,7 @@ final class PromoteCommand implements Callable<Integer> {
     @Mixin
     private SetOptions choice = new SetOptions();
 
-    @Parameters(index = "1", paramLabel = "NODE", description = "The name of its pod.")
+    @Parameters(index = "1", paramLabel = "NODE", description = "The pod name of the replica to promote.")
     private String node = "";
 
     @Override
@@ -40,8 +41,8 @@ final class PromoteCommand implements Callable<Integer> {
             Phase phase = set.getStatus().phase();
             if (phase == Phase.PAUSED
                     || (phase == Phase.INVALID && set.getSpec().paused())) {
-                // The request would stay pending, and run unexpectedly when the set is resumed.
-                throw new PluginException("the operator leaves " + named.name() + " alone: "
+                // Refuse to request a switchover of a paused set: it would stay pending and run unexpectedly on resume.
+                throw new PluginException(named.name() + " cannot switch over now: "
                         + set.getStatus().phaseReason());
             }
             if (!isMaster(set)) {
@@ -66,12 +67,11 @@ final class PromoteCommand implements Callable<Integer> {
             if (!node.equals(set.getMetadata().getAnnotations().get(IntentReader.SWITCHOVER_TO))) {
                 Thread.sleep(EVENT_DELAY);
                 throw new PluginException(
-                        node + " was not made master: " + named.lastFailure(set, Reason.SWITCHOVER_FAILED));
+                        node + " was not promoted: " + named.lastFailure(set, Reason.SWITCHOVER_FAILED));
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        throw new PluginException("no operator has answered within " + TIMEOUT.toSeconds() + " s. The request stands;"
-                + " to take it back: kubectl -n " + named.namespace() + " annotate rrs " + named.name() + " "
+        throw new PluginException("the switchover did not finish within " + TIMEOUT.toSeconds() + " s. The request is still pending; to cancel it: kubectl -n " + named.namespace() + " annotate rrs " + named.name() + " "
                 + IntentReader.SWITCHOVER_TO + "-");
     }
 

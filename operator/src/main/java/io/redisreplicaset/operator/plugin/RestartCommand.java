@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs restart SET`
+/// `kubectl rrs restart SET`: requests a rolling restart and waits for it.
 @Command(name = "restart", description = "Replaces the pods one at a time, the master last, which loses no write.")
 final class RestartCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -55,7 +55,8 @@ final class RestartCommand implements Callable<Integer> {
             Set<String> oldPods = podUids(named);
             Map<String, @Nullable String> annotations = new HashMap<>();
             annotations.put(RestartRequest.ANNOTATION, Instant.now().toString());
-            // A restart keeps the revision, so the approval of the last update would apply to it too.
+            // Remove the user's earlier approval to replace the master pod. It names a pod revision, which a restart
+            // does not change, so it would approve this restart too.
             annotations.put(MaintenanceIntentReader.APPROVE_MASTER_UPDATE, null);
             named.annotate(annotations);
             print("Requested a rolling restart of " + named.name());

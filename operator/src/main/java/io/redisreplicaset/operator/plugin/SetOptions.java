@@ -19,10 +19,10 @@ final class SetOptions {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAMESPACE",
-            description = "Default: that of the context.")
+            description = "The set's namespace. Default: the context's namespace.")
     private @Nullable String namespace;
 
-    @Option(names = "--context", paramLabel = "NAME", description = "Of the kubeconfig. Default: the current one.")
+    @Option(names = "--context", paramLabel = "NAME", description = "The kubeconfig context. Default: the current one.")
     private @Nullable String context;
 
     @Option(names = "--kubeconfig", paramLabel = "FILE", description = "Default: $KUBECONFIG, else ~/.kube/config.")
@@ -52,7 +52,7 @@ final class SetOptions {
         boolean hasIt = config.getCurrentContext() != null
                 && config.getCurrentContext().getName().equals(context);
         if (context != null && !hasIt) {
-            throw new PluginException("--context: wanted one of the kubeconfig, got " + context);
+            throw new PluginException("--context: wanted a context from the kubeconfig, got " + context);
         }
         return config;
     }

@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// `kubectl rrs status SET`
-@Command(name = "status", description = "The set's tree of nodes with their lag, and what is wrong with it.")
+/// `kubectl rrs status SET`: prints the replication tree, each replica's lag and any unhealthy conditions.
+@Command(name = "status", description = "Shows the set's topology, replication lag and problems.")
 final class StatusCommand implements Callable<Integer> {
     private static final String OFFSET = "rrs_node_replication_offset_bytes ";
 
@@ -58,7 +58,7 @@ final class StatusCommand implements Callable<Integer> {
         try {
             named.metrics(node).flatMap(StatusCommand::offset).ifPresent(offset -> offsets.put(node, offset));
         } catch (KubernetesClientException failed) {
-            spec.commandLine().getErr().println("No offset of " + node + ": " + PluginException.messageOf(failed));
+            spec.commandLine().getErr().println("Cannot read the offset of " + node + ": " + PluginException.messageOf(failed));
         }
     }
 

@@ -41,7 +41,7 @@ final class StatusText {
         String name = set.getMetadata().getNamespace() + "/" + set.getMetadata().getName();
         Phase phase = status.phase();
         if (phase == null) {
-            return List.of(name + " has no status: no operator has looked at it yet");
+            return List.of(name + " has no status: no operator has reconciled it yet");
         }
         List<String> lines = new ArrayList<>();
         lines.add(name + " is " + phase.word() + " in epoch " + status.epoch() + ": " + status.phaseReason());
@@ -70,7 +70,7 @@ final class StatusText {
         boolean holds = condition.status() == ConditionStatus.TRUE;
         return switch (condition.type()) {
             case PROGRESSING, PAUSED, DATA_LOSS_RISK, OBSTRUCTED -> holds;
-            // These only repeat another condition.
+            // Hide Reconciling and Stalled, which only repeat what other conditions report.
             case RECONCILING, STALLED -> false;
             case SOURCE_LINKED -> true;
             // All other conditions, including future ones, name a healthy state and are shown unless true.

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// A configuration change that a data node may reject. Each is tested separately, so an invalid one blocks no other.
 ///
 /// @param subject the spec field that changes
-/// @param profile the stored profile with this change applied
+/// @param profile the stored runtime configuration with this change applied
 public record ConfigChange(String subject, RuntimeConfig profile) {
     static List<ConfigChange> all(RuntimeConfig stored, DesiredRuntimeConfig desired) {
         List<ConfigChange> all = new ArrayList<>();

@@ -27,12 +27,12 @@ public record DesiredRuntimeConfig(
         boolean isDefaultPasswordless) {
     private static final String EVERYTHING = "~* &* +@all";
 
-    /// Disables the maximum age of proxied connections: reconnecting to `<set>-all` does not lead a client to the
-    /// master.
+    /// The directive that keeps client connections open which a replica proxies to the master. They normally have a
+    /// maximum age, but a client of the `<set>-all` Service would not reach the master by reconnecting.
     private static final String PERSISTENT_PROXY = "replicaset-proxy-persistent";
 
-    /// Enabled by default only in new sets: a NetworkPolicy written for the Sentinel clients of an existing set may not
-    /// allow the master port.
+    /// The directive that makes Sentinel replies announce the dedicated master port. Enabled by default only in new
+    /// sets, because a NetworkPolicy written for an existing set's Sentinel clients may not allow that port.
     static final String ANNOUNCE_MASTER_PORT = "replicaset-sentinel-announce-master-port";
 
     public DesiredRuntimeConfig {

@@ -39,8 +39,9 @@ public record ProfilePlanner(
                 .orElseGet(this::idle);
     }
 
-    /// Raises the stored serial above that of every data node, as needed after the store is restored from a backup. If
-    /// only this coordinator's copy is stale, the write fails.
+    /// Raises the stored configuration's version number (serial) above the highest that a data node reports,
+    /// because nodes never accept a lower one. Needed after the configuration is restored from a backup. If only
+    /// this process's cached copy is stale, the write fails.
     private Optional<ProfileStep> advanceSerial() {
         long latest = nodes.stream().mapToLong(ProfileNode::serial).max().orElse(0);
         return latest > stored.serial() ? Optional.of(new Store(stored.after(latest))) : Optional.empty();
@@ -79,7 +80,7 @@ public record ProfilePlanner(
         RuntimeConfig next = stored.withConfig(stored.config(), ConfigKeys.readAtStart(wish.config()));
         return keysForRestart()
                 .filter(_ -> nodes.stream().allMatch(node -> node.isUpToDate() && node.answers()))
-                .map(keys -> new Store(next, Reason.CONFIG_APPLIED, keys + ": all nodes were started anew"));
+                .map(keys -> new Store(next, Reason.CONFIG_APPLIED, keys + ": applied by restarting all nodes"));
     }
 
     private Optional<ProfileStep> propose() {
@@ -94,7 +95,8 @@ public record ProfilePlanner(
                 .filter(node -> node.state() != ProfileNode.State.REFUSES_TO_RUN)
                 .toList();
         if (viable.isEmpty()) {
-            // Skip the test: no data node can start, so none can be harmed, and the change may fix them.
+            // Store the change without testing it on a data node: none can start, so none can be harmed, and the change
+            // may fix them.
             return Optional.of(new Store(proposal.profile()));
         }
         return viable.stream()
@@ -112,13 +114,13 @@ public record ProfilePlanner(
         Optional<String> keys = keysForRestart();
         if (keys.isPresent()) {
             return idle(
-                    Reason.RESTART_REQUIRED.word(), keys.get() + ": read only at the start, so the nodes are replaced");
+                    Reason.RESTART_REQUIRED.word(), keys.get() + ": takes effect only at startup, so the nodes will be restarted");
         }
         if (!open.isEmpty()) {
-            return idle(Idle.PENDING, open.getFirst().subject() + " waits for a replica to be tried on");
+            return idle(Idle.PENDING, open.getFirst().subject() + " is waiting for a reachable replica to validate it");
         }
         if (internalPasswordStep().isPresent()) {
-            return idle(Idle.PENDING, "The new password of the operator and the nodes waits until every node answers");
+            return idle(Idle.PENDING, "The internal password rotation is waiting until every node is reachable");
         }
         String late = listed(behind().filter(ProfileNode::mayServe).map(ProfileNode::name));
         if (!late.isEmpty()) {
@@ -129,7 +131,7 @@ public record ProfilePlanner(
         return lacking.isEmpty()
                 ? idle(
                         Reason.CONFIG_APPLIED.word(),
-                        "The nodes that serve have the wanted settings, users and passwords")
+                        "All serving nodes have the desired settings, users and passwords")
                 : idle("SecretMissing", "No password can be read for user " + lacking);
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// The next step in applying a replica set's runtime configuration.
 public sealed interface ProfileStep {
-    /// Replace the stored profile by compare-and-swap, then emit the Event.
+    /// Replace the stored runtime configuration by compare-and-swap, then emit `event`, if present.
     record Store(RuntimeConfig profile, Optional<Action.Emit> event) implements ProfileStep {
         Store(RuntimeConfig profile) {
             this(profile, Optional.empty());
@@ -27,11 +27,11 @@ public sealed interface ProfileStep {
             return new Store(
                     proposal.profile(),
                     Reason.CONFIG_APPLIED,
-                    proposal.subject() + ": tried on " + node + ", goes to all nodes without a restart");
+                    proposal.subject() + ": validated on " + node + ", applying to all nodes without a restart");
         }
     }
 
-    /// Send the stored profile to a data node.
+    /// Send the stored settings, ACL users and passwords to a data node.
     record Send(String node) implements ProfileStep {}
 
     /// Publish the `default` user's password to applications, now that every serving data node accepts it.

@@ -34,7 +34,7 @@ public final class ProfileText {
                 lines.add("password " + name + " " + password.hash() + since);
             }
             if (account.isPasswordless()) {
-                // After the passwords, because each of them cancels an earlier nopass.
+                // Write `nopass` after the user's passwords, because adding a password cancels an earlier `nopass`.
                 lines.add("user " + name + " " + NO_PASSWORD);
                 lines.add("config " + PROTECTED_MODE + " no");
             }
@@ -45,7 +45,8 @@ public final class ProfileText {
         return String.join("\n", lines) + "\nend\n";
     }
 
-    /// An older data node refuses a `config` line with a directive that it lacks, and skips an `optional-config` line.
+    /// Returns the keyword that starts a directive's line. A newer directive uses `optional-config`, which an older
+    /// data node skips; it would reject an unknown directive on a `config` line.
     private static String verbOf(String directive) {
         return directive.equals(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT) ? "optional-config" : "config";
     }

@@ -43,7 +43,8 @@ final class Rotation {
         return Optional.empty();
     }
 
-    /// Starts or ends the grace period of a user's old passwords. All serving data nodes must have the stored profile.
+    /// Starts or ends the grace period of a user's old passwords. Call only when all serving data nodes have
+    /// applied `stored`.
     static Optional<Store> retire(RuntimeConfig stored, Duration grace, Instant now) {
         for (Map.Entry<String, AclUser> user : stored.users().entrySet()) {
             List<AclUser.Password> before = user.getValue().passwords();
@@ -56,8 +57,8 @@ final class Rotation {
                     Stream.concat(before.stream().limit(1), earlier).toList();
             if (!after.equals(before)) {
                 String message = after.size() < before.size()
-                        ? "an earlier password is no longer taken"
-                        : "the nodes take the new password, and the old one for " + grace.toSeconds() + " s more";
+                        ? "an earlier password is no longer accepted"
+                        : "the nodes accept the new password, and the old one for " + grace.toSeconds() + " s more";
                 RuntimeConfig next =
                         stored.withUser(user.getKey(), user.getValue().withPasswords(after));
                 return Optional.of(new Store(next, Reason.SECRET_ROTATED, "User " + user.getKey() + ": " + message));
@@ -75,7 +76,8 @@ final class Rotation {
                 .min(Comparator.naturalOrder());
     }
 
-    /// Returns the next step in rotating the internal password. Every data node must have the stored profile.
+    /// Returns the next step in rotating the password that the operator and data nodes use among themselves. Call
+    /// only when every data node has applied `stored`.
     static Optional<Store> ofInternalPassword(RuntimeConfig stored, String wanted) {
         List<String> present = stored.setPasswords();
         if (present.equals(List.of(wanted))) {

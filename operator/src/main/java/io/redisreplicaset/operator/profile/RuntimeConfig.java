@@ -26,12 +26,13 @@ public record RuntimeConfig(
         setPasswords = List.copyOf(setPasswords);
     }
 
-    /// Creates the profile of a new replica set. Its first data node validates it at startup.
+    /// Creates the runtime configuration of a new replica set. Its first data node validates it at startup.
     public static RuntimeConfig first(DesiredRuntimeConfig desired, Instant now) {
         return create(desired, Map.of(DesiredRuntimeConfig.ANNOUNCE_MASTER_PORT, "yes"), now);
     }
 
-    /// The profile of an existing set whose stored one was lost. It gets none of the defaults for new sets.
+    /// Rebuilds the runtime configuration of an existing set after the stored one was lost. Defaults that apply
+    /// only to new sets are left out.
     public static RuntimeConfig replacement(DesiredRuntimeConfig desired, Instant now) {
         return create(desired, Map.of(), now);
     }
@@ -39,7 +40,8 @@ public record RuntimeConfig(
     private static RuntimeConfig create(DesiredRuntimeConfig desired, Map<String, String> defaults, Instant now) {
         Map<String, AclUser> users = new TreeMap<>();
         desired.rules().forEach((name, rules) -> users.put(name, desired.account(name, rules, List.of())));
-        // A timestamp as serial cannot collide with one that data nodes still have from a lost profile.
+        // Use the current time as the version number, so that it cannot equal a version that running data nodes still
+        // have from a lost configuration.
         return new RuntimeConfig(
                 now.toEpochMilli(),
                 desired.liveConfig(defaults),
@@ -48,7 +50,7 @@ public record RuntimeConfig(
                 desired.setPassword().stream().toList());
     }
 
-    /// Returns a copy whose serial follows `earlier`.
+    /// Returns a copy with the version number `earlier + 1`.
     RuntimeConfig after(long earlier) {
         return new RuntimeConfig(earlier + 1, config, startConfig, users, setPasswords);
     }

@@ -112,7 +112,7 @@ final class AnnotationCommands {
         tryToRemove(set, annotation).ifPresent(why -> refusedRemovals.put(annotation, why));
     }
 
-    /// Returns why [#remove] was refused since the last call.
+    /// Returns and clears the API server errors that [#remove] has collected since the last call.
     List<String> takeRefusals() {
         List<String> refusals = List.copyOf(refusedRemovals.values());
         refusedRemovals.clear();
@@ -146,7 +146,7 @@ final class AnnotationCommands {
                 throw refused;
             }
             return Optional.of(
-                    "Annotation " + annotation + " cannot be taken away: " + ChildObjects.messageOf(refused));
+                    "Annotation " + annotation + " cannot be removed: " + ChildObjects.messageOf(refused));
         }
     }
 }

@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Compares two consecutive failover records to detect the end and outcome of an attempt, for metrics. Pure.
+/// Compares the persisted failover state before and after an update, to detect for metrics that a failover or
+/// switchover has completed or was aborted. Pure.
 final class AttemptEnd {
     private AttemptEnd() {}
 
-    /// Detects a master change whose attempt was closed before the promotion was observed.
+    /// Returns metrics for a promotion that was observed only after its failover had already been closed; empty if
+    /// this step records none.
     static Optional<FailoverFigures> afterClosing(SetRecord before, FailoverStep step) {
         return step.actions().stream()
                 .filter(Action.SaveRecord.class::isInstance)
@@ -36,7 +38,7 @@ final class AttemptEnd {
         boolean isCompleted = after.master()
                 .filter(master -> master.epoch() == attempt.epoch())
                 .isPresent();
-        // The election after a hibernation starts a set, and must not fire the alerts about failovers.
+        // Count the election that wakes a hibernated set as a bootstrap, so that it does not fire failover alerts.
         boolean isWaking = attempt.kind().replacesMaster() && !attempt.replacesMaster();
         Optional<LastFailover> times =
                 isCompleted && attempt.replacesMaster() ? after.lastFailover() : Optional.empty();

@@ -9,13 +9,14 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs API writes in the background that precede the coordinator's step but that a failover does not need. An
-/// admission policy may reject them and a webhook may hang, so they run on a separate thread, one attempt at a time,
-/// and the reconcile waits only briefly.
+/// Runs Kubernetes API writes in the background, so that they cannot delay the failover logic later in the same
+/// reconcile. An admission policy may reject them and a webhook may hang, so they run on a separate thread, one attempt
+/// at a time, and the reconcile waits only briefly.
 ///
 /// Call [#run] only from the reconcile thread.
 final class BackgroundApiWrite {
-    /// How long the reconcile waits. Enough for a healthy API server, so the coordinator usually sees the writes.
+    /// How long the reconcile waits for a background write before it continues. A healthy API server is faster, so
+    /// later steps usually see the result.
     static final Duration MAX_WAIT = Duration.ofMillis(200);
 
     /// The backoff after a rejected write. A change to the replica set cancels it.

@@ -42,7 +42,8 @@ import java.util.function.BooleanSupplier;
 /// while it is in progress, so only the backups themselves need a watch.
 @ControllerConfiguration(
         name = "redisreplicasetbackup",
-        // Retention expires a backup by a status update, which does not change the generation.
+        // Reconcile on status changes too: the retention policy expires a backup by a status update, which does not
+        // change `metadata.generation`.
         generationAwareEventProcessing = false)
 public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup> {
     private static final Duration FAST_POLL = Duration.ofSeconds(1);
@@ -184,7 +185,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         return JobOutcome.of(job, pods, refusal);
     }
 
-    /// The Job controller reports a refused pod only in an Event.
+    /// Returns why the Job's pod could not be created. The Job controller reports this only in a `FailedCreate` Event.
     private Optional<String> refusalOfPod(Job job) {
         return Warnings.latest(Warnings.in(client, job.getMetadata().getNamespace())
                         .about(job)
@@ -229,7 +230,7 @@ public final class BackupReconciler implements Reconciler<RedisReplicaSetBackup>
         events.emit(SetReference.of(backup), Reason.RECONCILE_FAILED, message);
         if (backup.getStatus().phase() == BackupPhase.RUNNING
                 && !message.equals(backup.getStatus().message())) {
-            // The next step that succeeds replaces the message.
+            // Show the error in the backup's status until the next successful reconcile overwrites it.
             replaceStatus(client, backup, backup.getStatus().in(BackupPhase.RUNNING, message, wallClock.instant()));
         }
         return ErrorStatusUpdateControl.defaultErrorProcessing();

@@ -67,7 +67,7 @@ final class BackupScheduleReconciler {
         }
     }
 
-    /// Returns the first surplus backup from which no new set is being restored.
+    /// Returns the first backup beyond the retention limit that no new set is being restored from.
     private Optional<RedisReplicaSetBackup> unneeded(RedisReplicaSet set, List<RedisReplicaSetBackup> surplus) {
         if (surplus.isEmpty()) {
             return Optional.empty();
@@ -83,7 +83,7 @@ final class BackupScheduleReconciler {
     }
 
     private void expire(RedisReplicaSetBackup backup, Instant now) {
-        BackupStatus expiring = backup.getStatus().in(BackupPhase.EXPIRING, "Enough later backups are kept", now);
+        BackupStatus expiring = backup.getStatus().in(BackupPhase.EXPIRING, "Expired by the retention policy", now);
         if (BackupReconciler.replaceStatus(cluster.client(), backup, expiring)) {
             cluster.metrics().wrote("backup");
         }

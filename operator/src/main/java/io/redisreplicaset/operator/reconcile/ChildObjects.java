@@ -100,13 +100,15 @@ final class ChildObjects {
         return refusals;
     }
 
-    /// False for a Service that a user created with the set's labels and owner reference.
+    /// Whether the operator applied this Service. False for one that a user created with the set's labels and owner
+    /// reference.
     private static boolean wasApplied(Service service) {
         return service.getMetadata().getAnnotations().containsKey(APPLIED);
     }
 
-    /// Like [#applyOrDelete], for an object that the set can run without. Its name may be taken, by a hand-made
-    /// NetworkPolicy or by the Service of the Redis that the set replaces.
+    /// Like [#applyOrDelete], but returns a name collision as an error message instead of throwing, because the set
+    /// can run without this object. The name may belong to a user's own NetworkPolicy, or to the Service of the
+    /// Redis that the set replaces.
     private <T extends HasMetadata> Optional<String> applyOrDeleteOptional(
             boolean isWanted, T object, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
         try {
@@ -199,7 +201,8 @@ final class ChildObjects {
                         tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
     }
 
-    /// Checks that the set may write an object. Writing the desired state adopts an orphan.
+    /// Throws unless the set owns the object, or the object is an orphan with the set's labels. The caller's next
+    /// write adopts such an orphan.
     static void requireOwnOrOrphan(KubernetesClient client, RedisReplicaSet set, HasMetadata object) {
         if (Ownership.isOrphan(set, object)) {
             SetStore.requireLive(client, set);
@@ -216,7 +219,7 @@ final class ChildObjects {
                 .anyMatch(setUid::equals);
         if (!isOurs) {
             throw new IllegalStateException(
-                    object.getKind() + " " + object.getMetadata().getName() + " exists and is not this set's");
+                    object.getKind() + " " + object.getMetadata().getName() + " already exists and is not owned by this set");
         }
     }
 
@@ -224,7 +227,7 @@ final class ChildObjects {
         try {
             return JSON.readTree(json);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the client's own JSON can be read", e);
+            throw new IllegalStateException("cannot parse the JSON that the Kubernetes client produced", e);
         }
     }
 }

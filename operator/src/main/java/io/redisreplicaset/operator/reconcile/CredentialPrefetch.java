@@ -49,7 +49,8 @@ final class CredentialPrefetch {
         return isComplete(set);
     }
 
-    /// Starts rereading what is older than `maxAge`, so that a standby follows the leader's rotations.
+    /// Starts rereading passwords and certificates older than `maxAge`, so that a standby operator picks up the
+    /// rotations made by the leader.
     void refresh(RedisReplicaSet set, Duration maxAge) {
         profile.start(set, maxAge);
         certificate.start(set, maxAge);

@@ -26,8 +26,8 @@ record Host(
         List<Taint> taints) {
     static final String ZONE_LABEL = PodSpread.ZONE;
 
-    /// Taints with this prefix are ignored: they mirror transient conditions, and data nodes detect a dead master
-    /// better.
+    /// Taints with this prefix do not count as a sign that a Kubernetes node is being drained. They mirror
+    /// transient node conditions, and the data nodes' own heartbeats detect a dead master better.
     private static final String CONDITION_PREFIX = "node.kubernetes.io/";
 
     static Host of(Node node) {

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 final class KubernetesNodeEventSource extends AbstractEventSource<Node, RedisReplicaSet> {
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesNodeEventSource.class);
 
-    /// How long startup waits for the node list. Without zones a replication tree would be laid out twice, but a longer
-    /// wait could delay a failover.
+    /// How long startup waits for the list of Kubernetes nodes. A replication tree that is planned before their
+    /// zones are known must be rearranged later, but a longer wait could delay a failover.
     private static final Duration INITIAL_LIST_TIMEOUT = Duration.ofSeconds(3);
 
     /// The page size for listing: a Node object is tens of kilobytes, and a cluster may have thousands.
@@ -55,7 +55,7 @@ final class KubernetesNodeEventSource extends AbstractEventSource<Node, RedisRep
         return Optional.ofNullable(hosts.get(name));
     }
 
-    /// Empty if the operator may not read Kubernetes nodes.
+    /// Returns all cached Kubernetes nodes; empty if the operator has no permission to read them.
     Collection<Host> all() {
         return Collections.unmodifiableCollection(hosts.values());
     }
@@ -70,7 +70,7 @@ final class KubernetesNodeEventSource extends AbstractEventSource<Node, RedisRep
     public void start() {
         super.start();
         if (isForbidden()) {
-            LOG.info("the operator may not list nodes: cordons and taints of hosts are not heeded");
+            LOG.info("the operator has no permission to list Kubernetes nodes: their cordons and " + "taints are ignored");
             return;
         }
         SharedIndexInformer<Node> fresh = client.nodes()
@@ -84,7 +84,7 @@ final class KubernetesNodeEventSource extends AbstractEventSource<Node, RedisRep
         try {
             fresh.start().toCompletableFuture().get(INITIAL_LIST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException late) {
-            LOG.warn("the hosts are not known after {} s: going on meanwhile", INITIAL_LIST_TIMEOUT.toSeconds());
+            LOG.warn("listing Kubernetes nodes did not finish within {} s: continuing startup without them", INITIAL_LIST_TIMEOUT.toSeconds());
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
         }

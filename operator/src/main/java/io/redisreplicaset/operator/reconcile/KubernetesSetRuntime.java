@@ -136,7 +136,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         refusal = Optional.empty();
     }
 
-    /// Keeps the last accepted spec but takes the new annotations, so that a removed command does not run again.
+    /// Handles a rejected spec: keeps the last accepted one, but takes the resource's current annotations, so that
+    /// a removed command annotation does not run again.
     ///
     /// @return the new desired state
     RedisReplicaSet keepSpec(RedisReplicaSet refused, SpecRejection why) {
@@ -162,7 +163,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         }
     }
 
-    /// Every status passes through here before it is written.
+    /// Adds the health conditions, including the operations that currently fail or hang. Applied to every status
+    /// before it is written.
     private RedisReplicaSetStatus withHealth(RedisReplicaSetStatus status) {
         return HealthReport.describe(
                 status, obstacles.current(), cluster.wallClock().instant());
@@ -235,7 +237,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         return tls.contextFor(wanted, node);
     }
 
-    /// Returns when the Secrets, the profile or a background write next need a reconcile, capped at `latest`.
+    /// Returns the earliest time at which a timer of this set (Secret refresh, configuration change, write retry)
+    /// needs a reconcile, capped at `latest`.
     Instant nextReconcileAt(Instant latest) {
         Instant ofWrites = backgroundWrites.nextReconcileAt(
                 trial.nextReconcileAt(reachability.nextReconcileAt(placement.nextReconcileAt(latest))));
@@ -248,7 +251,8 @@ final class KubernetesSetRuntime implements SetRuntime {
     public SetIntent intent() {
         RedisReplicaSet set = wanted;
         SetIntent intent = IntentReader.intent(set, revision(set)).restored(RestorePlan.isWanted(set));
-        // Hold the rolling update until in-place resizing was tried: until then such a pod looks outdated.
+        // Hold the rolling update until an in-place resize has been tried for this spec, or pods that only need
+        // resizing would be replaced.
         return backgroundWrites.pods().hasTried(set)
                 ? trial.applyTo(intent)
                 : intent.with(intent.upkeep().withUpdateHeld(new RolloutGates.Hold.Undecided()));
@@ -276,7 +280,7 @@ final class KubernetesSetRuntime implements SetRuntime {
         trial.run(
                 new PodDryRunGate.Question(revision, uids),
                 () -> PodDryRun.refusal(cluster.client(), next, outdated)
-                        .map(why -> field + ": wanted a pod that the API server takes, got: " + why));
+                        .map(why -> field + ": wanted a pod that the API server accepts, got: " + why));
     }
 
     private Pod newPod(RedisReplicaSet set, int ordinal) {
@@ -463,7 +467,8 @@ final class KubernetesSetRuntime implements SetRuntime {
         }
         try {
             changeStatus(status -> {
-                // Record the failure only after the read, which shows whether the set still exists.
+                // Record the failure only after `changeStatus` has reread the resource, so that no Event is emitted for
+                // a deleted set.
                 reconcile.record(why);
                 return status.epoch() == 0 && status.phase() != Phase.INVALID
                         ? status.toBuilder()
@@ -496,7 +501,7 @@ final class KubernetesSetRuntime implements SetRuntime {
                             judged.getMetadata().getGeneration(),
                             Labels.selectorText(reference.name()))
                     .toBuilder()
-                    .condition(Objects.requireNonNull(configured, "changes are advanced first"))
+                    .condition(Objects.requireNonNull(configured, "advanceChanges must run before report"))
                     .acceptedSpec(accepted)
                     .image(NodeImage.next(judged.getSpec(), stored.getStatus(), cluster.dataNodeImage(), step.phase()))
                     .build();
@@ -527,8 +532,9 @@ final class KubernetesSetRuntime implements SetRuntime {
         cluster.metrics().update(reference, StatusGauges.of(wanted, stored.getStatus(), phase));
     }
 
-    /// A write outside the coordinator's lock. The [FailoverGuard] may replace [#stored] meanwhile, so the write is
-    /// conditional on the version that the status was derived from. It would otherwise undo a failover record.
+    /// Rereads the resource and updates its status, without the coordinator's lock. The [FailoverGuard] may run a
+    /// failover and replace [#stored] meanwhile, so the write is conditional on the resourceVersion read here. It
+    /// would otherwise overwrite that failover's state.
     private void changeStatus(UnaryOperator<RedisReplicaSetStatus> change) {
         RedisReplicaSet read = store.read();
         stored = read;

@@ -74,7 +74,8 @@ record LegacyPods(RedisReplicaSet set, List<Pod> pods) {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Returns the status with the phase `Blocked` and the instructions. The failover record in it is unchanged.
+    /// Returns the status with the phase `Blocked` and the manual upgrade instructions. Its failover fields are
+    /// unchanged.
     RedisReplicaSetStatus describe(RedisReplicaSetStatus status, String instructions, Instant now) {
         long generation = set.getMetadata().getGeneration();
         return status.toBuilder()

@@ -80,12 +80,12 @@ final class MasterEndpointSlices {
             // The cache is stale: another writer updated, created or deleted the EndpointSlice.
             present = Optional.ofNullable(client.resource(wanted).get());
         }
-        throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName() + " was changed " + TRIES
-                + " times while it was written");
+        throw new IllegalStateException("EndpointSlice " + wanted.getMetadata().getName() + " could not be updated after " + TRIES + " conflicts with another writer");
     }
 
-    /// A label that the API server refuses must not keep clients from a new master, so changes of the user's metadata
-    /// are left to [MetadataReconciler].
+    /// Returns the desired EndpointSlice with the user's labels and annotations left as they are.
+    /// [MetadataReconciler] updates those separately, so that a label which the API server rejects cannot block
+    /// routing to a new master.
     private static EndpointSlice forRouting(EndpointSlice desired, Optional<EndpointSlice> present) {
         return desired.edit()
                 .withMetadata(present.map(slice -> UserMetadata.unchanged(desired.getMetadata(), slice.getMetadata()))
@@ -112,7 +112,8 @@ final class MasterEndpointSlices {
                 .anyMatch(target -> !slice.getMetadata().getNamespace().equals(target.getNamespace()));
     }
 
-    /// Adopts orphaned slices, and excludes those of an earlier release from backups. Their endpoints stay.
+    /// Adopts orphaned EndpointSlices, and adds the label that excludes them from cluster backups where it is
+    /// missing. Their endpoints are unchanged.
     void adopt(RedisReplicaSet set) {
         for (EndpointSlice slice : cached(set)) {
             boolean isOrphan = Ownership.isOrphan(set, slice);

@@ -18,11 +18,11 @@ record MemberPvcs(String set, Collection<PersistentVolumeClaim> pvcs) {
 
     static final String MOVED = "moved";
 
-    /// On a PVC: the name of the lost one that it replaces.
+    /// The PVC annotation that names the PVC which this one replaces, after that one's Kubernetes node was lost.
     static final String REPLACES = RedisReplicaSet.GROUP + "/replaces";
 
-    /// On a PVC: the Kubernetes node that its pod was last moved from. A pod that is there again is pinned by the
-    /// volume.
+    /// The PVC annotation that names the Kubernetes node which the operator last tried to move the pod away from.
+    /// If the pod is scheduled there again, its volume is tied to that node.
     static final String MOVED_FROM = RedisReplicaSet.GROUP + "/moved-from";
 
     /// The PVC that the member uses, or will use when its pod is created. It need not exist.

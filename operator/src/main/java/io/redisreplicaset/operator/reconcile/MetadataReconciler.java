@@ -71,7 +71,7 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
                         JSON.valueToTree(Map.of("metadata", changes)).toString());
     }
 
-    /// In a JSON merge patch, null removes a key.
+    /// Builds the JSON merge patch that turns `from` into `to`. A null value removes a key.
     private static Map<String, @Nullable String> mergePatch(Map<String, String> from, Map<String, String> to) {
         Map<String, @Nullable String> patch = new HashMap<>();
         from.keySet().forEach(key -> patch.put(key, null));
@@ -79,6 +79,8 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
         return patch;
     }
 
+    /// Sends an update and stores the result in the informer cache. Returns the error message if it is rejected.
+    ///
     /// @param request must fail if the object is newer than the cached one
     private <T extends HasMetadata> Optional<String> write(
             T cached, InformerEventSource<T, RedisReplicaSet> cache, Supplier<T> request) {
@@ -87,7 +89,8 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
             metrics.wrote(cached.getKind().toLowerCase(Locale.ROOT));
             return Optional.empty();
         } catch (KubernetesClientException refused) {
-            // The informer delivers the newer version of a stale object, and a later reconcile retries.
+            // Do not report a conflict or a missing object: the informer will deliver the change, and a later reconcile
+            // retries.
             boolean isStale = refused.getCode() == HttpURLConnection.HTTP_CONFLICT
                     || refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
             return isStale

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
     @Nullable
     Secret read(RedisReplicaSet set, String name) {
-        // The client throws on an invalid Secret name, and a typo in one user's entry must not fail the reconcile.
+        // Treat an invalid Secret name as a missing Secret. The client would throw, and a typo in one ACL user's
+        // `secretRef` must not fail the reconcile.
         return name.matches("[a-z0-9][a-z0-9.-]*")
                 ? client.secrets()
                         .inNamespace(set.getMetadata().getNamespace())

@@ -26,7 +26,7 @@ final class NodeConstraints {
                         .orElse(true);
     }
 
-    /// `metadata.name` is the only field that a term can match.
+    /// Whether a Kubernetes node satisfies a node selector term. `matchFields` supports only `metadata.name`.
     private static boolean matches(NodeSelectorTerm term, Host host) {
         boolean isEmpty =
                 term.getMatchExpressions().isEmpty() && term.getMatchFields().isEmpty();

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /// Everything that currently fails or hangs for one set. Each kind of work reports its latest outcome through a
 /// [Source]; this class turns that into Events, and the status is written from [#current]. Any thread may call.
 final class Obstacles {
-    /// Work that has run for this long counts as an obstacle.
+    /// An operation that has run for this long is reported as hung, in the status and in an Event.
     static final Duration SLOW = Duration.ofSeconds(5);
 
     private final InstantSource clock;
@@ -23,7 +23,7 @@ final class Obstacles {
     private final Runnable wake;
     private final Map<String, Source> sources = new TreeMap<>();
 
-    /// @param emit receives the message of each obstacle at each attempt, and limits the rate itself
+    /// @param emit emits a warning Event; called for every failure on every retry, so it must limit its own rate
     /// @param wake requests a reconcile, because the status is out of date
     Obstacles(InstantSource clock, Consumer<String> emit, Runnable wake) {
         this.clock = clock;
@@ -31,7 +31,7 @@ final class Obstacles {
         this.wake = wake;
     }
 
-    /// One kind of work, of which one attempt runs at a time.
+    /// Tracks the failures of one recurring operation, such as updating pods. Only one run of it is active at a time.
     final class Source {
         private final String work;
         private List<Obstacle> failures = List.of();
@@ -41,23 +41,25 @@ final class Obstacles {
             this.work = work;
         }
 
-        /// Starts the clock of an attempt that runs on another thread than the reconcile.
+        /// Notes that the operation has started on a background thread, so that it can be reported if it hangs.
         void begin() {
             synchronized (Obstacles.this) {
                 slowAt = Optional.of(clock.instant().plus(SLOW));
             }
         }
 
-        /// Replaces the failures of the previous attempt.
+        /// Records the errors of the run that just finished, replacing the previous ones, and requests a
+        /// reconcile if they differ.
         void end(List<String> messages) {
             if (record(messages)) {
                 wake.run();
             }
         }
 
-        /// As [#end], for a caller that writes the status next.
+        /// Records a finished run's errors like [#end], but requests no reconcile, because the caller writes
+        /// the status next.
         ///
-        /// @return whether the obstacles changed
+        /// @return whether the reported failures changed
         boolean record(List<String> messages) {
             List<Obstacle> latest = messages.stream().map(Obstacle::of).toList();
             latest.forEach(obstacle -> emit.accept(obstacle.message()));
@@ -69,7 +71,8 @@ final class Obstacles {
             }
         }
 
-        /// A retry that hangs keeps reporting the previous failure, which is more informative.
+        /// Returns the operation's last errors, or a "no answer" entry if it hangs. A retry that hangs keeps
+        /// reporting the previous errors, which are more informative.
         private List<Obstacle> obstacles(Instant now) {
             return hangs(now) ? List.of(Obstacle.of(work + ": " + Obstacle.NO_ANSWER)) : failures;
         }
@@ -79,7 +82,9 @@ final class Obstacles {
         }
     }
 
-    /// @param work what the source does, such as `updating pods`. The same text returns the same source
+    /// Returns the failure tracker for an operation, creating it on first use.
+    ///
+    /// @param work describes and identifies the operation, such as `updating pods`
     synchronized Source source(String work) {
         return sources.computeIfAbsent(work, Source::new);
     }

@@ -9,7 +9,8 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 
-/// The generated Secrets of an earlier set that a new set finds without an owner.
+/// The ownerless Secrets that the operator generated for an earlier set of the same name, found after a cluster restore
+/// or an orphaning delete.
 record OrphanedSecrets(
         RedisReplicaSet set, Optional<Secret> internal, Optional<Secret> profile, Optional<Secret> connection) {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -35,7 +36,8 @@ record OrphanedSecrets(
         return internal.isPresent() || profile.isPresent();
     }
 
-    /// Whether the connection Secret was written for another namespace, where the original may still run.
+    /// Whether these Secrets were copied from another namespace, where the original set may still run. Detected
+    /// from the host name in the connection Secret.
     boolean areFromOtherNamespace() {
         String domain = "." + set.getMetadata().getNamespace() + ".svc";
         return connection
@@ -44,11 +46,12 @@ record OrphanedSecrets(
                 .isPresent();
     }
 
-    /// Adopts the Secrets with a new password for the operator and the data nodes. Only for a set without pods.
+    /// Adopts the Secrets, with a new password for the operator and the data nodes. Only for a set without pods.
     ///
-    /// A copy has the identity of its original, and its volumes remember the original master's address.
-    /// With another password, neither its data nodes nor the operator on its behalf can log in there.
-    /// The emptied profile is rebuilt from the spec and the other Secrets.
+    /// A set restored from a cluster backup has the original set's ID, and its volumes store the original master's
+    /// address. The new password keeps its data nodes, and the operator on its behalf, from logging in to the
+    /// original. The runtime configuration Secret is emptied, and later rebuilt from the spec and the other
+    /// Secrets.
     void replaceInternalPassword(NamedSecrets secrets) {
         profile.ifPresent(secret -> secrets.adopt(set, secret, Map.of()));
         internal.ifPresent(secret -> secrets.adopt(

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /// Replaces members on lost Kubernetes nodes, moves members apart, and reports both. The decisions are made in the
 /// package `placement`. Owned by the thread that reconciles the set.
 final class PlacementReconciler {
-    /// The revision of a pod that is to be moved. The rolling update then replaces it, with all of its precautions.
+    /// The revision label given to a pod that should move to another Kubernetes node. It matches no spec, so the
+    /// rolling update replaces the pod with its usual safety checks.
     private static final String MOVING = "moving";
 
     /// How long a Kubernetes node must have been ready before a member is moved to it.
@@ -109,7 +110,8 @@ final class PlacementReconciler {
                 > 1;
     }
 
-    /// Whether the pod responds again before a started replacement has deleted it. It then keeps its volume.
+    /// Whether a pod on a lost Kubernetes node responds again before it was deleted. The replacement of its PVC is
+    /// then cancelled.
     private static boolean hasReturned(Pod pod, ClusterView view) {
         return !pod.isMarkedForDeletion()
                 && !MOVING.equals(pod.getMetadata().getLabels().get(Labels.REVISION))
@@ -145,7 +147,8 @@ final class PlacementReconciler {
         nextChange = at.isBefore(nextChange) ? at : nextChange;
     }
 
-    /// The status with the condition `FaultTolerant`, and with each lost member in the phase's reason.
+    /// Returns the status with the `FaultTolerant` condition, and with a note in `phaseReason` for each data node
+    /// on a lost Kubernetes node.
     RedisReplicaSetStatus describe(RedisReplicaSetStatus status) {
         StatusBuilder builder = status.toBuilder()
                 .phaseReason(status.phaseReason()
@@ -164,7 +167,8 @@ final class PlacementReconciler {
                 .forEach(wait -> findings.put(wait.message(), Reason.KUBERNETES_NODE_LOST));
         faultTolerance
                 .filter(condition -> condition.reason().equals(Reason.VOTERS_CONCENTRATED.word()))
-                // Report only in phase Running: the message changes with every member added or removed.
+                // Warn about co-located pods only in phase Running. The message lists them, so scaling would emit an
+                // Event at every step.
                 .filter(condition -> phase == Phase.RUNNING || reported.contains(condition.message()))
                 .ifPresent(condition -> findings.put(condition.message(), Reason.VOTERS_CONCENTRATED));
         findings.forEach((message, reason) -> {
@@ -175,7 +179,8 @@ final class PlacementReconciler {
         reported = findings.keySet();
     }
 
-    /// The PVC is marked first: from the moment the pod is gone, its successor may be created.
+    /// Force-deletes a pod on a lost Kubernetes node. Its PVC is labelled as replaced first, because the new pod
+    /// may be created as soon as the old one is gone and must not mount that PVC.
     private void replace(RedisReplicaSet set, Pod pod, Decision.Replace decision) {
         Optional<String> pvc = decision.member().pvc();
         pvc.ifPresent(name -> cluster.claims().markReplaced(set, name, MemberPvcs.NODE_LOST));
@@ -187,7 +192,8 @@ final class PlacementReconciler {
                 decision.message() + pvc.map(PlacementReconciler::keeping).orElse(". Its pod is replaced"));
     }
 
-    /// Marks a pod for moving. The revision changes first, or `hasReturned` would match and the PVC would be unmarked.
+    /// Marks a pod as outdated, so that the rolling update reschedules it. The pod is labelled before its PVC;
+    /// otherwise `hasReturned` would take it for a recovered pod and cancel the PVC's replacement.
     private void move(RedisReplicaSet set, Pod pod, Rebalancer.Move move) {
         cluster.pods().markOutdated(pod, MOVING);
         move.member()

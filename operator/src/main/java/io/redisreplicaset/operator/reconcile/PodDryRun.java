@@ -24,7 +24,8 @@ final class PodDryRun {
                     .create();
             return Optional.empty();
         } catch (KubernetesClientException refused) {
-            // Name conflicts and quotas are checked last, and deleting the old pod may resolve both.
+            // Accept a name conflict, or a quota error that deleting the old pod would resolve. The API server checks
+            // these last, so the pod has passed all other checks.
             boolean lacksOnlyRoom = refused.getCode() == HttpURLConnection.HTTP_CONFLICT
                     || Optional.ofNullable(refused.getStatus())
                             .map(Status::getMessage)

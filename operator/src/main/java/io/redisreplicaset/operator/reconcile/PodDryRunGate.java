@@ -25,6 +25,8 @@ final class PodDryRunGate {
     /// How often a successful dry run is repeated: an update may await approval for days while policies change.
     static final Duration RECHECK = Duration.ofMinutes(1);
 
+    /// The inputs for which a dry run's result is valid; it is repeated when they change.
+    ///
     /// @param pods the UIDs of the existing pods, because each replacement may leave less quota for the next
     record Question(String revision, Set<String> pods) {}
 
@@ -89,7 +91,7 @@ final class PodDryRunGate {
         try {
             return dryRun.get();
         } catch (RuntimeException failed) {
-            return Optional.of("it could not be tried: " + PlainReason.of(failed));
+            return Optional.of("the pod dry run failed: " + PlainReason.of(failed));
         }
     }
 
@@ -102,7 +104,8 @@ final class PodDryRunGate {
                 .orElse(latest);
     }
 
-    /// Returns the intent with its rolling update on hold unless the dry run succeeded. Thread-safe.
+    /// Returns the desired state, with rolling updates put on hold unless the next pod has passed its dry run.
+    /// Thread-safe.
     SetIntent applyTo(SetIntent intent) {
         Optional<Hold> hold = answered()
                 .filter(known -> known.question().revision().equals(intent.revision()))

@@ -83,8 +83,8 @@ final class PodFailureReason {
                 .findFirst();
     }
 
-    /// Reports failures of the containers from `spec.podTemplate`. These never count as a rejected data node
-    /// configuration.
+    /// Reports a failing sidecar or init container from `spec.podTemplate`. Unlike an error exit of the data node,
+    /// this is never taken as a sign of invalid Redis settings.
     private static Optional<NodeFailure> ofOthers(PodStatus status) {
         return Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
                 .filter(container -> !NodeContainer.NAME.equals(container.getName()) && !isDone(container))
@@ -153,8 +153,8 @@ final class PodFailureReason {
         int code = ended.getExitCode();
         String remedy = "OOMKilled".equals(ended.getReason()) ? ". Raise its memory limit" : "";
         return code > SIGNAL_EXIT_BASE
-                ? new NodeFailure("was ended by signal " + (code - SIGNAL_EXIT_BASE) + reason + remedy, false)
-                : new NodeFailure("ended with code " + code + reason + lastLine(ended.getMessage()), code != 0);
+                ? new NodeFailure("was killed by signal " + (code - SIGNAL_EXIT_BASE) + reason + remedy, false)
+                : new NodeFailure("exited with code " + code + reason + lastLine(ended.getMessage()), code != 0);
     }
 
     /// Returns the last line of the message, which the kubelet fills with the tail of the log.

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /// Reads from a pod, its PVC and its Kubernetes node where a member runs. Pure.
 final class PodMembers {
-    /// Set when a pod is created and never added later, so pods of an earlier release are not moved.
+    /// The annotation that allows the operator to move a pod to another Kubernetes node. Set only at creation, so
+    /// that an operator upgrade moves no existing pod.
     private static final String MOVABLE = RedisReplicaSet.GROUP + "/movable";
 
     /// Set by the scheduler on a PVC whose StorageClass waits for the first consumer.
@@ -53,8 +54,9 @@ final class PodMembers {
                 mobility(pod, pvc));
     }
 
-    /// Returns the lost Kubernetes node that the volume is tied to; a cordoned or full node is not lost. If the
-    /// volume's node is unknown, any cordoned node is assumed to be that node.
+    /// Returns the lost Kubernetes node that an unschedulable pod's volume is tied to; a cordoned or full node is
+    /// not lost. If the volume's node cannot be looked up, it counts as lost unless the scheduler's message
+    /// mentions a cordoned node.
     private static Optional<String> lostHostOf(
             Pod pod, PersistentVolumeClaim pvc, Function<String, Optional<Host>> hosts) {
         Optional<String> selected =
@@ -95,7 +97,8 @@ final class PodMembers {
                 .findFirst();
     }
 
-    /// A pod with inter-pod affinity is never moved, because the user chose its placement.
+    /// Returns whether the pod, and its volume, may be moved for rebalancing. A pod with inter-pod affinity is
+    /// never moved, because the user chose its placement.
     private static Member.Mobility mobility(Pod pod, Optional<PersistentVolumeClaim> pvc) {
         Affinity affinity = pod.getSpec().getAffinity();
         if (!pod.getMetadata().getAnnotations().containsKey(MOVABLE)

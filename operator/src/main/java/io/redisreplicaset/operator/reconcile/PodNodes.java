@@ -36,8 +36,9 @@ final class PodNodes {
         return false;
     }
 
-    /// Converts the pod. A failing sidecar counts as unready only on a replica of the desired revision, to halt the
-    /// update that introduced it. It must not cast doubt on a master, or block an update that fixes the other pods.
+    /// Converts a pod to the failover logic's view of a data node. A failing sidecar makes only an already updated
+    /// replica unready, which halts the rolling update that broke it. On other pods it is ignored, so that it
+    /// neither makes a master look down nor blocks the update that fixes it.
     ///
     /// @param revision the desired pod revision
     static RuntimeNode node(Pod pod, String revision) {

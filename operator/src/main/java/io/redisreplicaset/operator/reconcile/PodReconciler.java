@@ -54,7 +54,8 @@ final class PodReconciler {
     /// @param troubles the pod failures already reported, by pod UID; updated in place
     /// @return an error message for each pod update that the API server rejected
     List<String> reconcile(RedisReplicaSet set, String image, TlsSetup tls, Map<String, String> troubles) {
-        // The master comes last: if it were the only outdated pod for a moment, it would be restarted first.
+        // Process the master last. Pods may be marked outdated here, and if the master were briefly the only such pod,
+        // the rolling update would restart it first.
         List<Pod> present = pods.of(set).stream()
                 .sorted(Comparator.comparing(pod ->
                         pod.getMetadata().getName().equals(set.getStatus().master())))
@@ -73,10 +74,10 @@ final class PodReconciler {
 
     private void reconcile(RedisReplicaSet set, String image, TlsSetup tls, Pod pod) {
         if (isLost(set, pod)) {
-            reportRemoval(set, pod, "its host does not answer, and it has no disk that could be written to twice");
+            reportRemoval(set, pod, "it is stuck terminating, and has no volume that the old process could still write to");
             pods.forceDelete(pod);
         } else if (PodNodes.hasEnded(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
-            reportRemoval(set, pod, "it has ended: " + why(pod));
+            reportRemoval(set, pod, "it has terminated: " + why(pod));
             pods.forceDelete(pod);
         } else if (pod.getMetadata().getDeletionTimestamp() == null) {
             adjust(set, image, tls, pod);
@@ -103,7 +104,8 @@ final class PodReconciler {
         String name = set.getMetadata().getName();
         int ordinal = Names.ordinal(name, pod.getMetadata().getName()).orElseThrow();
         Pod wanted = NodePods.pod(set, ordinal, NodeRole.JOINING, image, tls);
-        // These two follow the data node's state, and a pod may lack them on purpose.
+        // Do not enforce the role and reachable labels: they follow the data node's state, and a pod may lack them on
+        // purpose.
         wanted.getMetadata().getLabels().keySet().removeAll(Set.of(Labels.ROLE, Labels.REACHABLE));
         if (RestartRequest.isDue(set, pod)) {
             markForRestart(wanted, pod);
@@ -120,7 +122,8 @@ final class PodReconciler {
         }
     }
 
-    /// Changes the pod's revision, so that the rolling update replaces it even if the request is removed meanwhile.
+    /// Changes the pod's revision label, so that the rolling update replaces it even if the user removes the
+    /// restart annotation meanwhile.
     private void markForRestart(Pod wanted, Pod pod) {
         boolean isReplacedAnyway = PodDifference.between(wanted, pod) instanceof PodDifference.Replace
                 && !pod.getMetadata().getAnnotations().containsKey(PodResize.BASE_REVISION);
@@ -136,7 +139,8 @@ final class PodReconciler {
     }
 
     private void deferToRollingUpdate(RedisReplicaSet set, Pod pod, String why, Pod wanted) {
-        // A pod that was never resized keeps its revision, so it needs no restart if the user reverts the change.
+        // Overwrite the revision label only if the pod does not already look outdated. A pod that was never resized
+        // keeps its label, so it needs no restart if the user reverts the change.
         boolean isOutdated = PodDifference.between(wanted, pod) instanceof PodDifference.Replace;
         Map<String, @Nullable String> labels = new HashMap<>();
         if (!isOutdated) {

@@ -14,8 +14,8 @@ import java.util.Set;
 /// A read-your-writes cache of pod writes that the informer has not delivered yet. Without it a new pod would be
 /// created twice, and stale labels would be read. Thread-safe.
 final class PodWriteCache {
-    /// Entries expire so that the informer's relist wins if it missed a write. Normally it delivers one in
-    /// milliseconds.
+    /// How long a written pod overrides the informer's copy. The informer normally catches up in milliseconds; the
+    /// expiry covers a watch event that it missed.
     static final Duration LIFETIME = Duration.ofSeconds(10);
 
     /// @param at the time of the write, from `clock`
@@ -33,7 +33,7 @@ final class PodWriteCache {
 
     /// Records the pod that the API server returned for a write.
     synchronized void wrote(Pod pod) {
-        // The watch may report the pod's deletion before the write's response arrives.
+        // Skip a pod that is already deleted: the watch may report the deletion before the write's response arrives.
         if (!gone.containsKey(pod.getMetadata().getUid())) {
             written.put(key(pod), new Written(pod, clock.instant()));
         }

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 final class PvcReconciler {
     private static final String STORAGE = "storage";
 
-    /// On a PVC: the bytes that the operator last resized it to. A request by anyone else is never lowered.
+    /// The PVC annotation with the size in bytes that the operator last requested. It identifies sizes set by
+    /// others, which the operator never lowers.
     private static final String RESIZED_TO = RedisReplicaSet.GROUP + "/resized-to";
 
     private final KubernetesClient client;
@@ -79,10 +80,10 @@ final class PvcReconciler {
         return Optional.of(name);
     }
 
-    /// The PVC is at least as large as the smallest volume in use: it has to hold the same data, and those may have
-    /// grown beyond the spec's size.
+    /// Creates a PVC, at least as large as the set's smallest volume in use: it must hold the same data, and the
+    /// existing volumes may have grown beyond the size in the spec.
     ///
-    /// @return false if it exists already
+    /// @return false if it already exists
     boolean create(RedisReplicaSet set, PvcName name, MemberPvcs present) {
         PersistentVolumeClaim wanted = NodeVolumes.pvc(set, name).orElseThrow();
         Map<String, String> annotations = wanted.getMetadata().getAnnotations();
@@ -233,7 +234,7 @@ final class PvcReconciler {
                 new ResourceID(growth.claim(), set.getMetadata().getNamespace()));
         List<String> refusals = new ArrayList<>();
         if (claim.isPresent() && change(claim.get(), patch, refusals::add)) {
-            events.emit(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " grows to " + growth.size());
+            events.emit(SetReference.of(set), Reason.VOLUME_RESIZING, growth.claim() + " is being resized to " + growth.size());
         }
         return refusals;
     }
@@ -252,9 +253,10 @@ final class PvcReconciler {
             sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(patched), patched, actual);
             return true;
         } catch (KubernetesClientException refused) {
-            // A StorageClass without volume expansion must not fail the reconcile.
+            // Report the rejection instead of throwing, so that a StorageClass without volume expansion does not fail
+            // the reconcile.
             String name = actual.getMetadata().getName();
-            refusal.accept("Claim " + name + " cannot be changed: " + PlainReason.of(refused));
+            refusal.accept("PVC " + name + " cannot be changed: " + PlainReason.of(refused));
             return false;
         }
     }

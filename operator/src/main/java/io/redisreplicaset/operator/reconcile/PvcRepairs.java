@@ -25,8 +25,8 @@ final class PvcRepairs {
         /// PVC.
         record DeletePvc(PersistentVolumeClaim pvc) implements Repair {}
 
-        /// The pod and its terminating PVC wait for each other: the kubelet mounts no such PVC, and Kubernetes keeps it
-        /// for a scheduled pod.
+        /// Delete a pod that is deadlocked with its terminating PVC: the kubelet does not mount such a PVC, and
+        /// Kubernetes does not remove it while a scheduled pod uses it.
         record DeletePod(Pod pod, String pvc) implements Repair {}
     }
 
@@ -51,7 +51,8 @@ final class PvcRepairs {
                     && name.ordinal() < set.getSpec().replicas();
             return isWanted ? Optional.of(new Repair.CreatePvc(name)) : Optional.empty();
         }
-        // A pod with an address has mounted its volumes: it can start, and keeps the data from being deleted.
+        // Do not delete a pod that has an IP address. It has already mounted the terminating PVC, so it can start, and
+        // it keeps that volume from being deleted.
         boolean isDeadlocked = pvc.get().isMarkedForDeletion()
                 && pod.getSpec().getNodeName() != null
                 && PodNodes.address(pod).isEmpty();
@@ -64,7 +65,8 @@ final class PvcRepairs {
                 && "Pending".equals(pod.getStatus().getPhase());
     }
 
-    /// A PVC that names a volume, a selector or another data source than the set's may be a restore under way.
+    /// Whether the PVC is still waiting for dynamic provisioning, and so is safe to delete. False if it names a
+    /// volume, a selector or a data source that the operator did not set, since a restore may be in progress.
     private static boolean isUnprovisioned(RedisReplicaSet set, PersistentVolumeClaim pvc) {
         var spec = pvc.getSpec();
         boolean hasSource = spec.getDataSource() != null || spec.getDataSourceRef() != null;

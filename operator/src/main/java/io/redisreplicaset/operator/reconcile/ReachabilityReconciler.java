@@ -55,8 +55,8 @@ final class ReachabilityReconciler {
                 changes.add(() -> cluster.pods().relabel(pod, labels, Map.of()));
             }
         }
-        // Keep the old endpoint if a failover is imminent: kube-proxy applies one change per second, and the next one
-        // must be the new master.
+        // Remove an unreachable master from its Service only if no failover can follow soon. kube-proxy applies one
+        // change per second, so the removal would delay routing to the new master.
         if (phase == Phase.BLOCKED || (view.servingMaster().isEmpty() && !reachability.reachesHalf())) {
             changes.add(() -> cluster.slices().clearDeletedMaster(set, inService));
         }

@@ -17,13 +17,15 @@ sealed interface RecoveryStep {
     /// The set's annotations were changed, and it must be read again before a pod is created.
     record Reread() implements RecoveryStep {}
 
-    /// The set may neither create pods nor command data nodes.
+    /// The reconcile stops until it is clear which data the set starts with: no pod is created, and no command is
+    /// sent to a data node.
     sealed interface Hold extends RecoveryStep {
         String why();
 
         Phase phase();
 
-        /// Also overwrites the conditions of a status that was restored from a running set.
+        /// Returns the status with the reason for waiting. Sets Ready and MasterAvailable to false, because a
+        /// status restored from a backup may still show them as true.
         default RedisReplicaSetStatus describe(RedisReplicaSetStatus status, long generation, Instant now) {
             String reason = "Recovering";
             StatusBuilder held = status.toBuilder()

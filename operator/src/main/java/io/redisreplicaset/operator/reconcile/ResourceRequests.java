@@ -85,7 +85,7 @@ final class ResourceRequests {
                 .build();
     }
 
-    /// Records an Event if the condition became false with this change of the status.
+    /// Emits a warning Event if this status update turned the `ResourcesRequested` condition false.
     void warn(RedisReplicaSet set, RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
         warning(after)
                 .filter(_ -> warning(before).isEmpty())

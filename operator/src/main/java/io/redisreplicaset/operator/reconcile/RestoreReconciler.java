@@ -106,10 +106,10 @@ final class RestoreReconciler {
         if (!RestorePlan.isWanted(set)) {
             return new Progress(
                     Reason.RESTORE_SKIPPED,
-                    backup + " is not restored: the set goes on with the volumes of an earlier one");
+                    backup + " is not restored: the set uses the retained PVCs of an earlier set instead");
         }
         if (status.rootEpoch() > 0) {
-            return new Progress(Reason.RESTORE_COMPLETED, "The set began with " + backup);
+            return new Progress(Reason.RESTORE_COMPLETED, "The set was restored from " + backup);
         }
         if (plan(set, status) instanceof RestorePlan.Waiting(String why)) {
             return new Progress(Reason.RESTORE_BLOCKED, why);
@@ -117,7 +117,7 @@ final class RestoreReconciler {
         return firstPod(set)
                 .flatMap(PodFailureReason::of)
                 .map(trouble -> new Progress(Reason.RESTORE_BLOCKED, trouble.sentence()))
-                .orElseGet(() -> new Progress(Reason.RESTORE_STARTED, "The first node fetches and loads " + backup));
+                .orElseGet(() -> new Progress(Reason.RESTORE_STARTED, "The first node is downloading and loading " + backup));
     }
 
     private Optional<Pod> firstPod(RedisReplicaSet set) {

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The retained data that a set without a failover record adopts from an earlier set with the same name. Pure.
+/// What a set that has not yet held an election does with the PVCs or pods left by an earlier set of the same name.
+/// Pure.
 ///
 /// A persistent set with any trace of a predecessor never starts empty automatically. This class checks that the PVCs
 /// exist; the first election checks that they hold data.
@@ -27,11 +28,12 @@ sealed interface RetainedVolumes {
     /// There are no PVCs, and the set starts from this VolumeSnapshot.
     record Snapshot(String name) implements RetainedVolumes {}
 
-    /// No data is left for the annotated set ID, and the user has chosen to start from a backup, a VolumeSnapshot or
-    /// empty.
+    /// The set's ID annotation refers to an earlier set whose PVCs are all gone. It is removed, because the user
+    /// has chosen to start from a backup, from a VolumeSnapshot or empty.
     record StaleIdentity() implements RetainedVolumes {}
 
-    /// The garbage collector has yet to delete these PVCs.
+    /// These PVCs are owned by a deleted set of the same name. The new set waits until Kubernetes has
+    /// garbage-collected them.
     record Garbage(List<String> pvcs) implements RetainedVolumes {}
 
     /// The existing PVCs or pods belong to more than one replica set.

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 final class SetEventSources {
     private static final String SELECTOR = Labels.MANAGED_BY + "=" + Labels.OPERATOR + "," + Labels.SET;
 
-    /// Also selects by writer label, because Kubernetes copies a Service's labels to the EndpointSlices that it
-    /// manages.
+    /// The label selector for EndpointSlices that the operator writes. The set's labels alone would also match the
+    /// slices that Kubernetes manages, which inherit their Service's labels.
     private static final String OWN_SLICES = SELECTOR + "," + MasterEndpointSlice.WRITER_LABEL + "=" + Labels.OPERATOR;
 
     final PodEventSource pods;
@@ -42,7 +42,7 @@ final class SetEventSources {
     final InformerEventSource<EndpointSlice, RedisReplicaSet> slices;
     final InformerEventSource<PersistentVolumeClaim, RedisReplicaSet> claims;
 
-    /// Fed by the watches on the data nodes.
+    /// Triggers a reconcile for changes that no informer sees, such as a status change pushed by a data node.
     final SimpleInboundEventSource<RedisReplicaSet> nodes = new SimpleInboundEventSource<>("data-nodes");
 
     /// @param podListener called with the replica set's ID whenever one of its pods or their Kubernetes nodes changes

@@ -12,15 +12,16 @@ import java.util.function.Function;
 final class SetHosts {
     private final Function<String, Optional<Host>> hostNamed;
 
-    /// A data node keeps its last zone while it has no pod, or each rolling update step would rearrange the replication
-    /// tree.
+    /// The last known zone of each data node. Kept while its pod is being re-created, or each step of a rolling
+    /// update would rearrange the zone-aware replication tree.
     private final Map<String, String> zones = new HashMap<>();
 
     SetHosts(Function<String, Optional<Host>> hostNamed) {
         this.hostNamed = hostNamed;
     }
 
-    /// Falls back to the pod's zone label, which some clusters set, for operators that may not read Kubernetes nodes.
+    /// Returns the zone of the pod's Kubernetes node. If the operator cannot read that node, uses the zone label
+    /// that some clusters put on pods.
     static Optional<String> zoneOf(Pod pod, Optional<Host> host) {
         return host.flatMap(Host::zone)
                 .or(() -> Optional.ofNullable(pod.getMetadata().getLabels().get(Host.ZONE_LABEL)));

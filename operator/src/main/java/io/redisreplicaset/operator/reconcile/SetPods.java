@@ -76,7 +76,7 @@ final class SetPods {
                         pod.getMetadata().getOwnerReferences().getFirst().getUid();
                 if (!present.hasOwnerReferenceFor(setUid)) {
                     throw new IllegalStateException(
-                            "Pod " + pod.getMetadata().getName() + " exists and is not this set's", refused);
+                            "Pod " + pod.getMetadata().getName() + " already exists and is not owned by this set", refused);
                 }
             }
         }
@@ -91,7 +91,7 @@ final class SetPods {
     /// Gives the pod a revision that no spec has, so that the rolling update replaces it.
     void markOutdated(Pod pod, String revision) {
         Map<String, @Nullable String> annotations = new HashMap<>();
-        // Otherwise a resize in place would restore the revision.
+        // Remove the annotation that allows an in-place resize, which would label the pod as up to date again.
         annotations.put(PodResize.BASE_REVISION, null);
         relabel(pod, Map.of(Labels.REVISION, revision), annotations);
     }
@@ -102,7 +102,7 @@ final class SetPods {
 
     private void patchMetadata(Pod pod, Map<String, ?> fields) {
         Map<String, Object> metadata = new LinkedHashMap<>(fields);
-        // The API server treats the UID as a precondition.
+        // Include the UID, so that the API server rejects the patch if the pod was re-created under the same name.
         metadata.put("uid", pod.getMetadata().getUid());
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
@@ -121,7 +121,7 @@ final class SetPods {
     /// @return the API server's error, as on Kubernetes before 1.33; empty on success
     Optional<String> resize(Pod pod, ResourceRequirements resources) {
         Map<String, Object> container = Map.of("name", NodeContainer.NAME, "resources", resources);
-        // The API server treats the UID as a precondition.
+        // Include the UID, so that the API server rejects the resize if the pod was re-created under the same name.
         Map<String, Object> metadata = Map.of("uid", pod.getMetadata().getUid());
         Map<String, Object> spec = Map.of("containers", List.of(container));
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata, "spec", spec));

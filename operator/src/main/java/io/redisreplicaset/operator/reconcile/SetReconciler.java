@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /// standby operator only observes it.
 @ControllerConfiguration(
         name = SetReconciler.NAME,
-        // Annotations are commands, and they do not change the generation.
+        // Reconcile even if `metadata.generation` is unchanged, because users request actions such as a switchover
+        // through annotations.
         generationAwareEventProcessing = false,
         // There is no finalizer, so delete events are needed to drop a set's in-memory state.
         triggerReconcilerOnAllEvents = true,
@@ -49,8 +50,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(10);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
-    /// The poll interval while waiting for a backup to restore. A backup change triggers only its source set's
-    /// reconcile.
+    /// The poll interval while a new set waits for the backup to restore. Polling is needed because a change to a
+    /// backup only triggers a reconcile of the set that it was taken from.
     private static final Duration BACKUP_WAIT = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
@@ -153,7 +154,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         Instant begin = steadyClock.instant();
         String outcome = "failed";
         try {
-            Parts here = Objects.requireNonNull(parts, "the event sources are prepared first");
+            Parts here = Objects.requireNonNull(parts, "prepareEventSources must run before reconcile");
             WatchedSet watched = sets.of(cached, fresh -> watch(fresh, here));
             RedisReplicaSet set =
                     here.recovery().withIdentity(cached, watched.runtime().wanted());
@@ -209,7 +210,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             return LONGEST_WAIT;
         }
         if (set.getStatus().phase() == Phase.PAUSED) {
-            events.emit(watched.reference(), Reason.RESUMED, "The operator looks after the set again");
+            events.emit(watched.reference(), Reason.RESUMED, "Reconciliation has resumed");
         }
         Duration wait = converge(watched, set, here);
         return watched.runtime()
@@ -268,7 +269,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
             }
         }
         if (hasStarted(set)) {
-            // The guard needs the coordinator if one of the requests below hangs.
+            // Create the failover coordinator now, so that `FailoverGuard` can run a failover if one of the API
+            // requests below hangs.
             watched.coordinator();
         }
         if (watched.runtime().awaitsBackup()) {
@@ -313,8 +315,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         return hold instanceof RecoveryStep.Blocked ? LONGEST_WAIT : BACKUP_WAIT;
     }
 
-    /// Runs the steps before the coordinator. Once the set has started, a rejected write here does not fail the
-    /// reconcile.
+    /// Reconciles child objects, Secrets, PVCs and pod metadata before the failover logic runs. Once the set has
+    /// started, a rejected write here does not fail the reconcile.
     private void prepare(WatchedSet watched, RedisReplicaSet set, Parts here) throws InterruptedException {
         Obstacles obstacles = watched.runtime().obstacles();
         BackgroundApiWrites chores = watched.runtime().backgroundWrites();
@@ -322,8 +324,8 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
         if (hasStarted(set)) {
             chores.children().run(set, () -> here.children().apply(set));
         } else {
-            // Synchronous: no pod may be created before its ServiceAccount, or while a foreign Service has the set's
-            // name.
+            // For a new set, apply the child objects synchronously: no pod may be created before its ServiceAccount, or
+            // while another owner's Service has the set's name.
             chores.children().runNow(set, () -> here.children().apply(set));
         }
         watched.secrets().refresh(set);
@@ -387,7 +389,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
     private void pause(WatchedSet watched, RedisReplicaSet set) {
         watched.stopMonitoring();
         if (set.getStatus().phase() != Phase.PAUSED) {
-            events.emit(watched.reference(), Reason.PAUSED, "spec.paused is true: the operator leaves the set alone");
+            events.emit(watched.reference(), Reason.PAUSED, "spec.paused is true: reconciliation and failover are suspended");
         }
         long generation = set.getMetadata().getGeneration();
         Instant now = wallClock.instant();

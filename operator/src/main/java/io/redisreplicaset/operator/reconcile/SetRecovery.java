@@ -25,10 +25,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Reunites a set with its identity and its pods after a restore, a `kubectl replace` or an orphaning delete.
+/// Restores a set's ID and its ownership of its pods after a cluster restore, a `kubectl replace` or an orphaning
+/// delete.
 ///
-/// The identity is stored with the data: on each PVC, and in each pod's arguments. The set's annotation only repeats
-/// it. Other orphans are adopted by their writers: [ChildObjects], [MasterEndpointSlices] and [NamedSecrets].
+/// The ID is stored with the data: on each PVC, and in each pod's arguments. The set's annotation only repeats it.
+/// Other orphaned objects are adopted by the classes that write them: [ChildObjects], [MasterEndpointSlices] and
+/// [NamedSecrets].
 final class SetRecovery {
     /// The init container through which Velero's file system backup fills the volumes of a restored pod.
     private static final String VELERO_RESTORE = "restore-wait";
@@ -79,10 +81,10 @@ final class SetRecovery {
                 set.getMetadata().getUid());
     }
 
-    /// Takes the next step towards a set that may create pods and command data nodes. A set that has a failover record
-    /// and a pod causes no request.
+    /// Takes the next step in adopting existing PVCs and pods, and returns whether the reconcile may continue.
+    /// Makes no API request for a set that has already started and owns a pod.
     ///
-    /// @throws IllegalStateException the VolumeSnapshot cannot be used, or the set is being deleted
+    /// @throws IllegalStateException if the VolumeSnapshot cannot be used, or the set is being deleted
     RecoveryStep advance(RedisReplicaSet set) {
         StoredData data = cached(set);
         if (!cluster.pods().of(set).isEmpty()
@@ -132,7 +134,7 @@ final class SetRecovery {
                 emit(
                         set,
                         Reason.VOLUMES_INHERITED,
-                        "The volumes of an earlier set of this name are there: going on with their data");
+                        "Found the PVCs of an earlier set with this name: starting with their data");
                 yield new RecoveryStep.Reread();
             }
             case RetainedVolumes.Pods(String setId) -> {
@@ -153,7 +155,8 @@ final class SetRecovery {
 
     private RecoveryStep startFromSnapshot(StoredData data, String snapshot) {
         RedisReplicaSet set = data.set();
-        // A terminating PVC would be mistaken for the one provisioned from the VolumeSnapshot.
+        // Wait until terminating PVCs are gone, or one would be mistaken for the PVC provisioned from the
+        // VolumeSnapshot.
         Optional<PersistentVolumeClaim> terminating = data.pvcs().stream()
                 .filter(PersistentVolumeClaim::isMarkedForDeletion)
                 .findFirst();
@@ -165,8 +168,8 @@ final class SetRecovery {
         return new RecoveryStep.Reread();
     }
 
-    /// Adopts the orphaned pods. If there are none, replaces the internal password to isolate the set from its
-    /// original.
+    /// Adopts the orphaned pods. If there are none, the set may be a restored clone, so it gets a new internal
+    /// password that keeps it from connecting to the original set.
     private RecoveryStep takeOver(StoredData data, OrphanedSecrets orphaned) {
         RedisReplicaSet set = data.set();
         RedisReplicaSetSpec spec = set.getSpec();
@@ -174,10 +177,11 @@ final class SetRecovery {
                 .filter(pod -> !runsIdentity(set, pod))
                 .toList();
         if (!strangers.isEmpty() && spec.persistence().enabled()) {
-            return deletePods(set, strangers, "run another set");
+            return deletePods(set, strangers, "belong to another set");
         }
-        // Wait for Velero, since an adopted pod may be replaced as outdated. Without the Secrets, do not wait: the pod
-        // can start only after adoption.
+        // Adopt pods only after Velero has restored their volumes, because a rolling update may delete an adopted pod.
+        // If the set's Secrets were not restored, do not wait: the pods cannot start until the operator has adopted
+        // them and created the Secrets.
         Optional<RecoveryStep> restoring =
                 awaitVelero(data.orphanedPods()).filter(_ -> orphaned.holdInternalPassword());
         if (restoring.isPresent()) {
@@ -187,7 +191,8 @@ final class SetRecovery {
             adoptPods(data);
         } else if (orphaned.holdInternalPassword()) {
             orphaned.replaceInternalPassword(secrets);
-            // With a failover record, the election reports the loss.
+            // Warn that a restored set without volumes starts empty. If its status was restored too (epoch > 0), the
+            // next election reports the data loss instead.
             if (!spec.persistence().enabled()
                     && spec.bootstrap() == null
                     && spec.source() == null
@@ -208,10 +213,11 @@ final class SetRecovery {
         }
         SetStore.requireLive(client, set);
         pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(cluster.pods()::delete);
-        return new RecoveryStep.Wait("Waiting for the pods " + names(pods) + " to end, which " + why);
+        return new RecoveryStep.Wait("Waiting for the pods " + names(pods) + " to terminate: they " + why);
     }
 
-    /// Velero fills a volume only through the pod that it has restored, so that pod must not be deleted before.
+    /// Returns a wait step while Velero is restoring the volumes of any of these pods. It writes the data through
+    /// the pod, so the pod must not be deleted yet.
     private static Optional<RecoveryStep> awaitVelero(List<Pod> pods) {
         List<Pod> filling = pods.stream().filter(SetRecovery::isBeingRestored).toList();
         return filling.isEmpty()
@@ -263,7 +269,7 @@ final class SetRecovery {
         data.pvcs().forEach(this::protect);
     }
 
-    /// Adds missing prune protection annotations to the PVC, keeping values that the user has set.
+    /// Adds the annotations that stop GitOps tools from pruning the PVC, keeping values that the user has set.
     private void protect(PersistentVolumeClaim pvc) {
         Map<String, String> missing = new HashMap<>(PruneProtection.ANNOTATIONS);
         missing.keySet().removeAll(pvc.getMetadata().getAnnotations().keySet());
@@ -295,7 +301,8 @@ final class SetRecovery {
                 client.pods().inNamespace(namespace).withLabels(labels).list().getItems());
     }
 
-    /// The UID in the patch prevents it from applying to a re-created set with the same name.
+    /// Patches the set's annotations. The patch includes the UID, so that it cannot apply to a re-created set with
+    /// the same name.
     private void annotate(RedisReplicaSet set, Map<String, ?> annotations) {
         Map<String, Object> metadata = Map.of("uid", set.getMetadata().getUid(), "annotations", annotations);
         client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), json(Map.of("metadata", metadata)));

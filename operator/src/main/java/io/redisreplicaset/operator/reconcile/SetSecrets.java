@@ -39,7 +39,8 @@ final class SetSecrets implements ProfileStore {
     /// The maximum age of the cached Secrets.
     private static final Duration REREAD_AFTER = Duration.ofSeconds(50);
 
-    /// How long a due reread may wait for the periodic reconcile, which an idle set gets once a minute.
+    /// How long rereading the Secrets may be delayed, so that it coincides with an idle set's once-a-minute
+    /// reconcile instead of causing an extra one.
     private static final Duration SLACK = Duration.ofSeconds(10);
 
     private static final Duration REREAD_LACKING_AFTER = Duration.ofSeconds(5);
@@ -59,8 +60,8 @@ final class SetSecrets implements ProfileStore {
     private Instant rereadAt = Instant.MIN;
     private List<String> problems = List.of();
 
-    /// The error from the last read, if it failed. The desired state may then be older than the profile, and is not
-    /// applied.
+    /// The error from the last read of the Secrets, if it failed. The cached desired passwords are not applied
+    /// then, because they may be older than the stored configuration.
     private @Nullable String readError;
 
     SetSecrets(RedisReplicaSet set, KubernetesClient client, InstantSource clock, OperatorMetrics metrics) {
@@ -75,7 +76,8 @@ final class SetSecrets implements ProfileStore {
         return Objects.requireNonNull(setPasswords.get());
     }
 
-    /// Takes the [#setPasswords] from the profile's Secret, unless the reconcile has set newer ones meanwhile.
+    /// Loads the operator's login passwords ([#setPasswords]) from the runtime configuration Secret, unless the
+    /// reconcile has set newer ones meanwhile.
     void prefetchProfile(RedisReplicaSet owner) {
         List<String> before = setPasswords();
         Optional.ofNullable(secrets.read(
@@ -84,7 +86,8 @@ final class SetSecrets implements ProfileStore {
                 .ifPresent(found -> setPasswords.compareAndSet(before, found.setPasswords()));
     }
 
-    /// The second source of the [#setPasswords]. It differs from the profile only during a rotation.
+    /// Loads the operator's login password ([#setPasswords]) from the internal password Secret, if none is known
+    /// yet. It differs from the one that the data nodes use only during a rotation.
     void prefetchInternalPassword(RedisReplicaSet owner) {
         AuthSpec.SecretRef reference = NodeSecret.internalReference(owner);
         Optional.ofNullable(secrets.read(owner, reference.name()))
@@ -92,7 +95,7 @@ final class SetSecrets implements ProfileStore {
                 .ifPresent(found -> setPasswords.updateAndGet(known -> known.isEmpty() ? List.of(found) : known));
     }
 
-    /// Makes the next [#refresh] read: another operator may have written since the last one.
+    /// Forces the next [#refresh] to reread the Secrets, because another operator process may have changed them.
     void expire() {
         rereadAt = Instant.MIN;
     }
@@ -141,7 +144,8 @@ final class SetSecrets implements ProfileStore {
 
     private List<String> readAll() {
         List<String> lacking = new ArrayList<>();
-        // Read the profile first: passwords read before it could be stale and undo another operator's rotation.
+        // Read the stored runtime configuration before the password Secrets. In the other order, a stale password could
+        // undo a rotation made by another operator process.
         ofProfile = read(Names.profileSecret(set.getMetadata().getName()), lacking);
         ofConnection = read(Names.connectionSecret(set.getMetadata().getName()), lacking);
         Optional<RuntimeConfig> found = Optional.ofNullable(ofProfile).flatMap(secret -> profileIn(set, secret));
@@ -150,12 +154,13 @@ final class SetSecrets implements ProfileStore {
         if (found.isEmpty()) {
             store(Objects.requireNonNullElseGet(profile, this::missingProfile));
         } else if (found.get().setPasswords().isEmpty() && desired.setPassword().isPresent()) {
-            // Start with a new profile: without an internal password no data node has run, so no rotation is possible.
+            // Rebuild the stored configuration instead of rotating its passwords: it had no internal password, so no
+            // data node has run with it.
             store(RuntimeConfig.first(desired, clock.instant()));
         }
         if (connectionIsForeign()) {
             lacking.add("Secret " + Names.connectionSecret(set.getMetadata().getName())
-                    + " is not this set's, and gets no password");
+                    + " is not owned by this set, so the password is not written to it");
         }
         return lacking;
     }
@@ -167,8 +172,8 @@ final class SetSecrets implements ProfileStore {
                 : RuntimeConfig.first(desired, clock.instant());
     }
 
-    /// Whether a user's own Secret has the connection Secret's name. Rotation must not wait to publish to it, or old
-    /// passwords would stay valid forever.
+    /// Whether a user's own Secret occupies the name under which the operator publishes connection details.
+    /// Password rotation then skips publishing; if it waited, old passwords would stay valid forever.
     private boolean connectionIsForeign() {
         return ofConnection != null && !ofConnection.hasOwnerReferenceFor(set);
     }
@@ -210,7 +215,7 @@ final class SetSecrets implements ProfileStore {
                 .flatMap(secret -> NodeSecret.password(secret, reference.key()));
         if (password.isEmpty()) {
             lacking.add("Secret " + reference.name() + " has no key " + reference.key()
-                    + ": the nodes wait for their password");
+                    + ": add the password under that key");
         }
         Optional<String> flaw = password.flatMap(NodeSecret::validationError);
         flaw.ifPresent(why -> lacking.add("Secret " + reference.name() + "[" + reference.key() + "]: " + why));
@@ -227,7 +232,7 @@ final class SetSecrets implements ProfileStore {
 
     @Override
     public RuntimeConfig stored() {
-        return Objects.requireNonNull(profile, "the Secrets are read first");
+        return Objects.requireNonNull(profile, "the Secrets have not been read yet");
     }
 
     @Override
@@ -269,7 +274,8 @@ final class SetSecrets implements ProfileStore {
         ofConnection = write(wantedConnection().orElseThrow(), ofConnection);
     }
 
-    /// Fails if the Secret has changed since it was read; the next reconcile then rereads all Secrets.
+    /// Creates or updates a Secret. Fails if it has changed since it was read; the next reconcile then rereads all
+    /// Secrets.
     private Secret write(Secret wanted, @Nullable Secret present) {
         try {
             return secrets.write(set, wanted, present);

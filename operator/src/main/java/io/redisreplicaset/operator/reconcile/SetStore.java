@@ -45,10 +45,10 @@ final class SetStore {
         return isGone;
     }
 
-    /// Precedes every adoption. A cached set may be one that `--cascade=orphan` has just deleted, and the garbage
-    /// collector would delete whatever it adopts.
+    /// Checks with an uncached read that the set still exists. Call before adopting an object: the set may just
+    /// have been deleted with `--cascade=orphan`, and the garbage collector would then delete the adopted object.
     ///
-    /// @throws IllegalStateException the set is gone, or being deleted
+    /// @throws IllegalStateException if the set is gone or being deleted
     static void requireLive(KubernetesClient client, RedisReplicaSet cached) {
         RedisReplicaSet live = client.resource(cached).get();
         if (live == null

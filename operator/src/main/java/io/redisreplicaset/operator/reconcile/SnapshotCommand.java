@@ -82,7 +82,7 @@ final class SnapshotCommand {
         fresh.thread = Thread.ofVirtual().name("snapshot-" + node.name()).start(() -> {
             try {
                 take(set, name, node);
-                emitEvent(Reason.VOLUME_SNAPSHOT_CREATED, name, "the node has saved, and the driver is asked", node);
+                emitEvent(Reason.VOLUME_SNAPSHOT_CREATED, name, "the node saved its data, and the snapshot was requested from the CSI driver", node);
             } catch (IOException | RuntimeException failed) {
                 emitEvent(Reason.VOLUME_SNAPSHOT_FAILED, name, ChildObjects.messageOf(failed), node);
             } catch (InterruptedException cancelled) {
@@ -95,7 +95,7 @@ final class SnapshotCommand {
 
     private void take(RedisReplicaSet set, String name, ObservedNode node) throws IOException, InterruptedException {
         if (!set.getSpec().persistence().enabled()) {
-            throw new IllegalStateException("wanted persistence.enabled, got a set without volumes");
+            throw new IllegalStateException("the set has no volumes, because spec.persistence.enabled is false");
         }
         SnapshotStore store =
                 new SnapshotStore(cluster.client(), set.getMetadata().getNamespace());

@@ -49,7 +49,7 @@ record SnapshotStore(KubernetesClient client, String namespace) {
         }
         return SetIdentity.on(snapshot)
                 .orElseThrow(() -> new IllegalStateException(
-                        field + "one with the annotation " + SetIdentity.ANNOTATION + " of its claim, got " + name));
+                        field + "one with the annotation " + SetIdentity.ANNOTATION + " of its source PVC, got " + name));
     }
 
     private NonNamespaceOperation<

@@ -53,14 +53,17 @@ final class SourceReconciler {
         return keeper.nextReconcile(isFailing && reread.isBefore(latest) ? reread : latest);
     }
 
-    /// @param judged the set with its accepted spec
+    /// Runs one reconcile of the replication from the external server.
+    ///
+    /// @param judged the set with its last valid spec
     /// @param stored the set as read uncached, because a cache may still show a removed command annotation
-    /// @param isRefused whether the stored spec is invalid. New commands then wait: they may be meant for another
-    ///     source
+    /// @param isRefused whether the stored spec is invalid. New command annotations then wait, since they may be
+    ///     meant for the source in that spec
     SourceSync.Result reconcile(RedisReplicaSet judged, RedisReplicaSet stored, ClusterView view, boolean isRefused) {
         long generation = judged.getMetadata().getGeneration();
         if (!isRefused && stored.getMetadata().getGeneration() != generation) {
-            // The annotations belong to a newer spec, which the next reconcile will see.
+            // Skip this reconcile: the spec has changed since it was validated, and the command annotations may refer
+            // to the new one.
             return SourceSync.Result.NOTHING;
         }
         SourceStatus before = stored.getStatus().source();

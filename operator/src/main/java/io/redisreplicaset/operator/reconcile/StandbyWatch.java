@@ -38,7 +38,8 @@ final class StandbyWatch {
         return wait.compareTo(limit) < 0 ? wait : limit;
     }
 
-    /// Records that the set cannot be observed: it has not started, or its record or credentials have not been read.
+    /// Records that this standby operator cannot observe the set: it has not started, or its status or credentials
+    /// have not been read.
     ///
     /// @return the maximum delay until the next attempt
     synchronized Duration unobserved() {

@@ -70,8 +70,8 @@ record StoredData(RedisReplicaSet set, Collection<PersistentVolumeClaim> pvcs, C
         return pvcs.stream().flatMap(pvc -> SetIdentity.on(pvc).stream()).collect(Collectors.toSet());
     }
 
-    /// The identity of a set that has a failover record: its annotation, else that of its master's data, else the one
-    /// that all members agree on, else its UID.
+    /// Returns the set ID of a set that has already started. Tries, in order: its annotation, its master's PVC or
+    /// pod, the ID that all PVCs and pods agree on, and its UID.
     String identity() {
         return SetIdentity.on(set)
                 .or(this::ofMaster)

@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 ///
 /// Runs in a [BackgroundApiWrite], so one thread at a time.
 final class StuckPods {
-    /// The age from which a pod's warnings are read, and the interval between two reads.
+    /// How old a Pending pod must be before its warning Events are read, and how often they are reread.
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    /// The age from which a pod is reported without any warning. Image pulls and attachments take a while.
+    /// How long a pod may stay Pending without a warning Event before it is reported as stuck. Allows for image
+    /// pulls and volume attachment.
     static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Warnings warnings;
@@ -85,7 +86,8 @@ final class StuckPods {
             return Optional.empty();
         }
         String name = pod.getMetadata().getName();
-        // A PVC is provisioned before its pod is bound; afterwards its warnings are out of date.
+        // Read the PVC's Events while the pod is unscheduled, and the pod's own afterwards: provisioning has finished
+        // by then, so the PVC's warnings are out of date.
         Stream<Event> events = pod.getSpec().getNodeName() == null
                 ? NodeVolumes.mountedBy(pod).stream()
                         .flatMap(pvc -> warnings.about("PersistentVolumeClaim", pvc).stream())

@@ -8,6 +8,6 @@ public enum Takeover {
     /// Take the lease early if the leader has stopped renewing it, because a set needs an operator.
     IF_SILENT,
 
-    /// A failover is overdue: the leader is stuck, or cannot reach the data nodes.
+    /// Take the lease immediately, because a failover is overdue: the leader is stuck, or cannot reach the data nodes.
     NOW
 }

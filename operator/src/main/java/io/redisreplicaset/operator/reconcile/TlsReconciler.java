@@ -73,14 +73,14 @@ final class TlsReconciler {
                         .anyMatch(pod -> TlsSetup.of(pod).mode().compareTo(TlsMode.PREFERRED) >= 0);
     }
 
-    /// Reads only what [#contextFor] needs, and writes nothing.
+    /// Loads the certificates that [#contextFor] needs to connect to data nodes, without writing any Secret.
     void prefetch(RedisReplicaSet set) {
         if (isInUse(set)) {
             secrets.prefetch(set);
         }
     }
 
-    /// Makes the next [#refresh] read: another operator may have written since the last one.
+    /// Forces the next [#refresh] to reread the TLS Secrets, because another operator process may have changed them.
     void expire() {
         rereadAt = Instant.MIN;
     }
@@ -105,7 +105,7 @@ final class TlsReconciler {
         return isAmiss && rereadAt.isBefore(latest) ? rereadAt : latest;
     }
 
-    /// Takes the next step of a renewal, unless a failover is under way.
+    /// Takes the next step of a certificate renewal, unless a failover is in progress.
     void reconcile(RedisReplicaSet set, ClusterView view) {
         if (!isInUse(set)) {
             report = Optional.empty();

@@ -62,7 +62,8 @@ final class TlsSecrets {
         return Optional.ofNullable(identity.get()).map(Identity::context);
     }
 
-    /// Takes the [#context] from the nodes' Secret, unless the reconcile has set a newer one meanwhile.
+    /// Builds the operator's TLS [#context] from the Secret that the data nodes mount, unless the reconcile has set
+    /// a newer one meanwhile.
     void prefetch(RedisReplicaSet set) {
         Identity before = identity.get();
         String name = Names.nodesTlsSecret(set.getMetadata().getName());
@@ -88,7 +89,8 @@ final class TlsSecrets {
     void read(RedisReplicaSet set, boolean needsClientAuth, Instant now) {
         refusal = Optional.empty();
         try {
-            // Read the data nodes' Secret first: a source Secret read before it could undo another operator's renewal.
+            // Read the deployed certificates before the desired ones. In the other order, a stale desired certificate
+            // could undo a renewal made by another operator process.
             boolean isIntact = readDeployed(set);
             if (!isIntact && deployed.isPresent()) {
                 deploy(set, deployed.get());
@@ -125,7 +127,7 @@ final class TlsSecrets {
             use(Credentials.read(name, TlsSecret.files(found)));
             return true;
         } catch (InvalidTlsSecretException broken) {
-            // This Secret is the operator's own copy, so the caller rewrites it.
+            // Treat a corrupt Secret as missing: the operator generated it, so the caller rewrites it.
             return false;
         }
     }

@@ -78,7 +78,9 @@ final class VolumeExpansionReconciler {
         cluster.events().emit(SetReference.of(set), reason, message);
     }
 
-    /// @return the API server's refusal, if any
+    /// Emits new volume warnings, and requests the next planned PVC expansion.
+    ///
+    /// @return the API server's error, if it rejected the expansion
     List<String> grow(RedisReplicaSet set) {
         List<VolumePlan.Finding> warnings = plan.map(VolumePlan::warnings).orElse(List.of());
         warnings.stream()

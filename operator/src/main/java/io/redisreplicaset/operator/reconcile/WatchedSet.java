@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// The in-memory state of one replica set between reconciles. Confined to the reconcile thread, except for
 /// [#notifyChange], [#takeover], [#shown] and the [FailoverGuard] check.
 final class WatchedSet implements AutoCloseable {
-    /// How old a standby's credentials may be. A set that looks degraded may only have rotated them.
+    /// How long a standby operator caches a set's passwords and certificates. A set that looks degraded uses the
+    /// shorter age below, because the real cause may be that the leader has rotated them.
     private static final Duration CREDENTIALS_MAX_AGE = Duration.ofSeconds(50);
 
     private static final Duration CREDENTIALS_MAX_AGE_DEGRADED = Duration.ofSeconds(4);
@@ -63,7 +64,7 @@ final class WatchedSet implements AutoCloseable {
         }
     }
 
-    /// Prepares a reconcile of the leader.
+    /// Prepares a reconcile as the leader, by clearing any request to take over the lease made while on standby.
     void lead() {
         standby.reset();
     }
@@ -141,7 +142,8 @@ final class WatchedSet implements AutoCloseable {
                 .ifPresent(this::accept);
     }
 
-    /// The last accepted spec, if the set had started by then. Only such a spec restricts later changes.
+    /// Returns the last accepted spec, which later changes are validated against. Null if the set had not started
+    /// by then, in which case any field may still change.
     @Nullable
     RedisReplicaSetSpec lastInEffect() {
         return lastInEffect;

@@ -63,8 +63,8 @@ public final class ConditionReport {
                 ConditionType.ACCEPTED, ConditionStatus.FALSE, Reason.SPEC_REJECTED.word(), message, now, generation);
     }
 
-    /// The status with `Ready` and `MasterAvailable` false, for the writes of an election. The full report follows only
-    /// when the election has ended.
+    /// Returns the status with `Ready` and `MasterAvailable` false. Used for the status updates during a failover,
+    /// because the full set of conditions is recomputed only afterwards.
     public static RedisReplicaSetStatus withoutMaster(RedisReplicaSetStatus status, String why, Instant now) {
         StatusBuilder builder = status.toBuilder();
         for (ConditionType type : List.of(ConditionType.READY, ConditionType.MASTER_AVAILABLE)) {
@@ -81,7 +81,7 @@ public final class ConditionReport {
                 isPaused ? Reason.PAUSED.word() : "NotPaused",
                 isPaused
                         ? "spec.paused is true: no failover, no repair, no change of any kind"
-                        : "The operator looks after the set",
+                        : "Reconciliation is active",
                 now,
                 generation);
     }
@@ -135,10 +135,10 @@ public final class ConditionReport {
                     false,
                     Reason.DISK_FAILING.word(),
                     name + " is master of epoch " + master.get().epoch()
-                            + " and may refuse writes, since its disk fails: "
+                            + " and may refuse writes, because its disk is failing: "
                             + master.get().disk().error()
-                            // A master that cannot persist a promise cannot always be replaced; the phase reason
-                            // explains the wait.
+                            // Append the phase reason if the master cannot persist its vote for a new epoch, because
+                            // that can block its replacement.
                             + (master.get().canPromise() ? "" : ". " + step.phaseReason()));
         }
         if (master.get().source().stage().isReadOnly()) {
@@ -154,7 +154,7 @@ public final class ConditionReport {
                 takesWrites
                         ? name + " is master of epoch " + master.get().epoch()
                         : name + " is master of epoch " + master.get().epoch()
-                                + " and takes no writes: it hears no majority of the set");
+                                + " but rejects writes: it cannot reach a majority of the set");
     }
 
     /// Whether a master is serving but the Service does not route to it. Routing to a switchover's target is fine: the
@@ -172,7 +172,7 @@ public final class ConditionReport {
 
     private SetCondition unrouted(ConditionType type) {
         String master = view.record().master().orElseThrow().node().name();
-        String message = master + " is master, but the Service does not lead to it: see the condition Obstructed";
+        String message = master + " is master, but the Service does not route to it: see the condition Obstructed";
         return condition(type, false, "ServiceNotRouted", message);
     }
 
@@ -188,7 +188,7 @@ public final class ConditionReport {
                 lacking.isEmpty(),
                 lacking.isEmpty() ? "AllReplicasSynced" : "ReplicasBehind",
                 lacking.isEmpty()
-                        ? (view.intent().replicas() - 1) + " replicas hold the master's history and follow it"
+                        ? (view.intent().replicas() - 1) + " replicas are in sync with the master"
                         : String.join("; ", lacking));
     }
 
@@ -202,7 +202,7 @@ public final class ConditionReport {
             return Optional.of("does not answer");
         }
         if (!status.get().hasHealthyDisk()) {
-            return Optional.of("has a disk that fails: " + status.get().disk().error());
+            return Optional.of("has a failing disk: " + status.get().disk().error());
         }
         if (status.get().hasFailedToApply()) {
             return Optional.of(status.get().link().error());
@@ -215,10 +215,10 @@ public final class ConditionReport {
         }
         return Optional.of(
                 switch (status.get().link().status()) {
-                    case SYNC -> "copies the data of " + upstream(status.get());
-                    case UP -> "has not reached the present epoch yet";
+                    case SYNC -> "is doing a full sync from " + upstream(status.get());
+                    case UP -> "has not reached the current epoch yet";
                     case DOWN -> "has no link to " + upstream(status.get());
-                    case NONE -> "is " + status.get().role().word() + " and follows nobody yet";
+                    case NONE -> "is " + status.get().role().word() + " and has no upstream yet";
                 });
     }
 
@@ -264,6 +264,6 @@ public final class ConditionReport {
                 ConditionType.DATA_LOSS_RISK,
                 risk.isPresent(),
                 risk.isPresent() ? Reason.DATA_LOSS_RISK.word() : "NoRisk",
-                risk.orElse("Nothing waits for a person's decision"));
+                risk.orElse("No data loss is awaiting approval"));
     }
 }

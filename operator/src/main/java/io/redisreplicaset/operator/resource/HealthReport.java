@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// The last step before a status is written: adds the obstacles, and sums all conditions up as `Stalled` and
 /// `Reconciling`, which kstatus and the health check for Argo CD read. Pure, and idempotent.
 public final class HealthReport {
-    /// Separates the obstacle from the rest of `phaseReason`, so that a later report can replace it.
+    /// Precedes the failing operation that is appended to `status.phaseReason`, so that the next report can find
+    /// and replace it.
     private static final String MARKER = "obstructed: ";
 
     private static final String SEPARATOR = "; ";
@@ -69,7 +70,7 @@ public final class HealthReport {
                 .phaseReason(phaseReason())
                 .condition(condition(
                         ConditionType.OBSTRUCTED, obstructed, "NoObstacle", "No action of the operator fails or hangs"))
-                .condition(condition(ConditionType.STALLED, stalled, "NotStalled", "Nothing waits for a person"))
+                .condition(condition(ConditionType.STALLED, stalled, "NotStalled", "No user action is required"))
                 .condition(condition(ConditionType.RECONCILING, reconciling, "Idle", "No change is under way"))
                 .build();
     }
@@ -97,7 +98,8 @@ public final class HealthReport {
         return Optional.of(new Finding(obstacles.getFirst().cause().reason(), all));
     }
 
-    /// Flux fails a deployment as soon as it sees `Stalled`, so transient problems must not set it.
+    /// Returns the problem that sets the `Stalled` condition, if any. Only problems that need user action count,
+    /// because Flux fails a deployment as soon as it sees `Stalled`.
     private Optional<Finding> stalled() {
         if (status.phase() == Phase.PAUSED) {
             return Optional.empty();

@@ -15,10 +15,11 @@ import java.util.stream.Stream;
 /// Reads an [MaintenanceIntent] from the spec and annotations. These annotations are declarative, so the operator never
 /// removes them.
 public final class MaintenanceIntentReader {
-    /// Names a revision, so that an approval which is left behind does not approve the next update.
+    /// The annotation with which the user lets a rolling update replace the master. Its value is the target
+    /// revision, so a leftover approval does not apply to the next update.
     public static final String APPROVE_MASTER_UPDATE = RedisReplicaSet.GROUP + "/approve-master-update";
 
-    /// A comma-separated list of data node names.
+    /// The annotation that takes data nodes out of service for inspection: a comma-separated list of their names.
     private static final String FENCED_NODES = RedisReplicaSet.GROUP + "/fenced-nodes";
 
     private MaintenanceIntentReader() {}

@@ -23,7 +23,7 @@ public final class MemoryReport {
     private static final long MIB = 1 << 20;
     private static final String LIMIT_FIELD = "spec.resources.limits.memory";
 
-    /// The size that the remedy for a full set suggests, relative to the present `maxmemory`.
+    /// When memory is full, the condition message suggests raising `maxmemory` to this percentage of its current value.
     private static final long SUGGESTED_PERCENT = 150;
 
     private final NodeStatus master;
@@ -38,7 +38,8 @@ public final class MemoryReport {
         this.generation = generation;
     }
 
-    /// Sets both conditions. They keep their last value while no master serves.
+    /// Sets the `MemoryAvailable` and `MaxMemoryFits` conditions. They keep their last value while no master is
+    /// serving.
     static StatusBuilder describe(StatusBuilder status, ClusterView view, long generation) {
         Optional<NodeStatus> master = view.servingMaster();
         if (master.isEmpty()) {
@@ -53,7 +54,8 @@ public final class MemoryReport {
         return status.condition(report.memoryAvailable()).condition(report.maxMemoryFits());
     }
 
-    /// The addition to `phaseReason`, which the web page and Argo CD show.
+    /// Returns a suffix for `status.phaseReason` if the master's memory is full. The dashboard and Argo CD show
+    /// that field.
     static String phaseNote(ClusterView view) {
         return view.servingMaster().filter(master -> master.memory().isFull()).isPresent() ? "; memory is full" : "";
     }
@@ -135,12 +137,13 @@ public final class MemoryReport {
         return new SetCondition(type, ConditionStatus.of(holds), reason, message, now, generation);
     }
 
-    /// Rounded up, so that a suggested limit is enough.
+    /// Converts bytes to MiB, rounding up so that a memory limit suggested to the user is large enough.
     private static long mib(long bytes) {
         return Math.ceilDiv(bytes, MIB);
     }
 
-    /// Rounded down, so that a quoted cap fits when it is copied into the spec.
+    /// Formats a size for a message, rounding down so that a `maxmemory` copied from it into the spec fits the
+    /// memory limit.
     private static String size(long bytes) {
         return bytes < MIB ? bytes + " bytes" : bytes / MIB + " MiB";
     }

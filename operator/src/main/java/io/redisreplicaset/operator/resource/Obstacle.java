@@ -15,7 +15,8 @@ public record Obstacle(Cause cause, String failure) {
     /// The failure of a request that hangs.
     public static final String NO_ANSWER = "no answer from the API server";
 
-    /// The first cause whose pattern occurs in the failure applies.
+    /// The known causes of a failed operation, each with advice for the user. The first whose pattern occurs in the
+    /// error message applies.
     public enum Cause {
         ENDPOINT_RESTRICTED(
                 "EndpointRestricted",
@@ -45,7 +46,7 @@ public record Obstacle(Cause cause, String failure) {
                 false,
                 NO_ANSWER + "|Connection (refused|timed out|closed|reset)|request timed out",
                 "Check the API server and its admission webhooks"),
-        NAME_CONFLICT("NameConflict", false, "is not this set's", "Delete that object, or give the set another name"),
+        NAME_CONFLICT("NameConflict", false, "is not owned by this set", "Delete that object, or give the set another name"),
         SECRET_INVALID("SecretInvalid", false, "^Secret \\S+( has no key|\\]: )", "Create or correct the Secret"),
         VOLUME_UNAVAILABLE(
                 "VolumeUnavailable",

@@ -28,7 +28,7 @@ public final class StatusRecordCodec {
         private static final long serialVersionUID = 1;
 
         NewerStatus(String field) {
-            super(field + " holds a word of a newer release: this operator leaves the set alone");
+            super(field + " has a value from a newer release, so this operator cannot manage the set. " + "Upgrade the operator");
         }
     }
 

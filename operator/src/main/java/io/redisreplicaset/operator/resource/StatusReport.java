@@ -56,12 +56,14 @@ public final class StatusReport {
         return MemoryReport.describe(builder, view, generation).build();
     }
 
-    /// After the first election, `status.durability` is part of the failover record and is left unchanged here.
+    /// Returns the value for `status.durability`: the spec's mode until the first election. After that the failover
+    /// logic owns the field, so it is left unchanged.
     private static @Nullable Durability durability(RedisReplicaSetStatus status, ClusterView view) {
         return status.targetedEpoch() == 0 ? view.intent().durability() : status.durability();
     }
 
-    /// Each data node that is busy or stalled, unless `text` says so already.
+    /// Describes each data node that is blocked in a long command or has stopped replicating, omitting what `text`
+    /// already says.
     static String activities(ClusterView view, String text) {
         return view.wantedNodes().stream()
                 .flatMap(node ->

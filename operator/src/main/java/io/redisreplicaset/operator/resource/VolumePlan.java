@@ -84,8 +84,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
                 .map(volume -> new Growth(volume.claim(), size));
     }
 
-    /// Takes back an expansion that is not finished and no longer wanted. Kubernetes accepts only a request above the
-    /// present capacity.
+    /// Lowers the storage request of a PVC whose expansion is unfinished and no longer wanted. The request stays
+    /// above the current capacity, as Kubernetes requires.
     private static Optional<Growth> lowered(Volume volume, long wanted) {
         long lowest = Math.max(wanted, volume.capacityBytes() + MIB);
         return volume.hasOwnRequest() && lowest < volume.requestedBytes()
@@ -120,7 +120,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         return claims(Volume::isTerminating)
                 .map(names -> new Finding(
                         Reason.VOLUME_DELETING,
-                        "Being deleted: " + names + ". Each PVC goes when its pod ends, and the data node returns on"
+                        "Being deleted: " + names + ". Each PVC is removed when its pod terminates, and the data node returns on"
                                 + " an empty volume. To keep the data, take a backup or set the PersistentVolume's"
                                 + " reclaim policy to Retain. Then delete one pod at a time"));
     }
@@ -133,7 +133,7 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
     private Optional<Finding> growing() {
         long wanted = wantedBytes();
         return claims(volume -> volume.isGrowing() || volume.capacityBytes() < wanted)
-                .map(names -> new Finding(Reason.VOLUME_RESIZING, "Yet to grow, one at a time: " + names));
+                .map(names -> new Finding(Reason.VOLUME_RESIZING, "Waiting to be expanded, one at a time: " + names));
     }
 
     /// Reports spec changes that Kubernetes cannot apply to existing PVCs: another StorageClass or a smaller size.
@@ -152,7 +152,8 @@ public record VolumePlan(PersistenceSpec spec, List<Volume> volumes) {
         return message.isEmpty() ? Optional.empty() : Optional.of(new Finding(Reason.VOLUME_MISMATCH, message));
     }
 
-    /// A mismatch endangers nothing, so the condition reports it and stays true.
+    /// Builds the `StorageReady` condition. It stays true if a PVC only has another StorageClass or a larger size
+    /// than the spec, since that endangers no data.
     public SetCondition condition(Instant now, long generation) {
         Optional<Finding> fault = terminating().or(this::filling).or(this::growing);
         Optional<Finding> finding = fault.or(this::mismatch);

@@ -46,7 +46,8 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
         return switch (report.stage()) {
             case NONE -> holdsData ? Optional.empty() : Optional.of(Order.of("BEGIN"));
             case CUT_OVER, YIELDED -> Optional.empty();
-            // Skip LINK in a forced cut-over, which a master that rejects LINK would otherwise block.
+            // Send the source's address and credentials (LINK) if the master lacks them. Skip this in a forced
+            // cut-over, which a rejected LINK would otherwise block.
             case AWAITING, FOLLOWING, TORN ->
                 wish.source().get().access() instanceof SourceAccess.Known access && !isLinked() && !isForced()
                         ? Optional.of(new SourcePlan.Link(access))
@@ -93,7 +94,7 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
             return fail("wanted safe, unfenced or " + DesiredSource.FORCE + report.dataName() + ", got '" + how + "'");
         }
         if (report.stage() == Stage.YIELDED || wish.source().isEmpty()) {
-            return fail("the set follows no source, and only " + DesiredSource.FORCE + report.dataName() + " opens it");
+            return fail("the set follows no source, and only " + DesiredSource.FORCE + report.dataName() + " makes it writable");
         }
         if (!report.cutoverKind().isEmpty() && !report.cutoverKind().equals(how)) {
             // The requested kind of cut-over changed. Restart or cancel the attempt, so it is not mistaken for the new
@@ -106,7 +107,7 @@ public record SourcePlanner(DesiredSource wish, SourceReport report, boolean hol
                         ? Order.of("CUTOVER", how)
                         : new SourcePlan.Idle();
             case WAITING, HOLDING, FENCING -> new SourcePlan.Idle();
-            case FAILED -> fail(report.note() + ". The set goes on following");
+            case FAILED -> fail(report.note() + ". The set keeps replicating from the source");
         };
     }
 

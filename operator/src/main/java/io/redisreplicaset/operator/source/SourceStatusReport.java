@@ -52,7 +52,7 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
                     case HOLDS_DATA, FAILING, DIVERGED, DETACHED, CUT_OVER, YIELDED -> false;
                 };
         return Optional.of(new SourceStatusReport(
-                        SourceState.CONNECTING, "The set has no master that could follow", OptionalLong.empty(), ""))
+                        SourceState.CONNECTING, "The set has no master to replicate from the source", OptionalLong.empty(), ""))
                 .filter(_ -> restsOnLink);
     }
 
@@ -93,7 +93,7 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
 
         SourceStatusReport connecting(String refusal) {
             return refusal.isEmpty()
-                    ? withoutLag(SourceState.CONNECTING, "The master connects to " + address)
+                    ? withoutLag(SourceState.CONNECTING, "The master is connecting to " + address)
                     : withoutLag(SourceState.FAILING, refusal);
         }
 
@@ -106,14 +106,14 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         SourceStatusReport yielded() {
             return withoutLag(
                     SourceState.YIELDED,
-                    "Another set has taken the writes over, and this one is read-only. To follow that one, name it in"
+                    "Another set has taken over the writes, and this one is read-only. To follow that" + " one, name it in"
                             + " spec.source. " + toReplace() + ". " + toOpen());
         }
 
         SourceStatusReport detached() {
             return withoutLag(
                     SourceState.DETACHED,
-                    "spec.source is gone without a cut-over, and the set stays read-only: put it back. " + toOpen());
+                    "spec.source was removed without a cut-over, so the set stays read-only. Restore " + "it to resume replication. " + toOpen());
         }
 
         SourceStatusReport following(String trouble) {
@@ -133,7 +133,7 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
             }
             return switch (report.link()) {
                 case NONE, DOWN, DIVERGED -> connecting("");
-                case SYNC -> withoutLag(SourceState.COPYING, "The master copies the data of " + address);
+                case SYNC -> withoutLag(SourceState.COPYING, "The master is doing a full sync from " + address);
                 case UP -> linked();
             };
         }
@@ -148,12 +148,12 @@ public record SourceStatusReport(SourceState state, String message, OptionalLong
         }
 
         private String toReplace() {
-            return "To give this set's data up for the source's: annotation " + DesiredSource.REPLACE_DATA + "="
+            return "To replace this set's data with the source's, set the annotation " + DesiredSource.REPLACE_DATA + "="
                     + report.dataName();
         }
 
         private String toOpen() {
-            return "To take writes on what the set holds: annotation " + DesiredSource.CUTOVER + "="
+            return "To accept writes with the current data, set the annotation " + DesiredSource.CUTOVER + "="
                     + DesiredSource.FORCE + report.dataName();
         }
 

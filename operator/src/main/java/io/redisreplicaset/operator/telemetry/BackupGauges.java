@@ -32,13 +32,13 @@ public final class BackupGauges {
                         gauge(
                                 set,
                                 "last.success",
-                                "When the last good backup began; 0 for none.",
+                                "Start time of the last successful backup; 0 for none.",
                                 Figures::lastGoodSeconds),
                         // rrs_operator_set_backup_overdue_timestamp_seconds{namespace,set}
                         gauge(
                                 set,
                                 "overdue",
-                                "When the next one is late; +Inf without a schedule.",
+                                "Time at which the next backup is overdue; +Inf without a schedule.",
                                 Figures::overdueSeconds)));
     }
 

@@ -13,7 +13,8 @@ import java.util.Optional;
 final class EventAggregator {
     static final int MAX_REMEMBERED = 2_048;
 
-    /// API servers keep an Event for an hour after its last change.
+    /// How long after its last occurrence an Event is still updated instead of re-created. API servers delete it
+    /// after an hour.
     private static final Duration LIFETIME = Duration.ofMinutes(50);
 
     /// The aggregation key: Events with equal subjects are merged.

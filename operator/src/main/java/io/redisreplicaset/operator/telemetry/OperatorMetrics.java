@@ -71,7 +71,7 @@ public final class OperatorMetrics {
         for (Phase phase : Phase.values()) {
             // rrs_operator_sets{phase}
             Gauge.builder("rrs.operator.sets", sets, known -> count(known, phase))
-                    .description("Sets that are looked after, by their phase.")
+                    .description("Managed sets, by phase.")
                     .tag("phase", phase.word())
                     .register(registry);
         }
@@ -119,7 +119,7 @@ public final class OperatorMetrics {
                 _ -> gauge(
                         set,
                         "certificate.expiry.timestamp.seconds",
-                        "When the certificate of the nodes ends.",
+                        "Expiry time of the data nodes' certificate.",
                         _ -> certificateExpiry.getOrDefault(set, end.get()).getEpochSecond()));
     }
 
@@ -143,7 +143,7 @@ public final class OperatorMetrics {
                 // rrs_operator_set_epoch{namespace,set}
                 gauge(set, "epoch", "Highest epoch that was reserved.", SetFigures::epoch),
                 // rrs_operator_set_nodes_wanted{namespace,set}
-                gauge(set, "nodes.wanted", "Nodes that the spec asks for.", SetFigures::wantedNodes),
+                gauge(set, "nodes.wanted", "Desired number of data nodes.", SetFigures::wantedNodes),
                 // rrs_operator_set_nodes_ready{namespace,set}
                 gauge(set, "nodes.ready", "Nodes that are ready.", SetFigures::readyNodes),
                 // rrs_operator_set_nodes_busy{namespace,set}
@@ -159,7 +159,7 @@ public final class OperatorMetrics {
                         "Replicas that answer but do not apply the stream.",
                         SetFigures::stalledNodes),
                 // rrs_operator_set_master_available{namespace,set}
-                gauge(set, "master.available", "1 while a master takes writes.", known -> known.hasMaster() ? 1 : 0),
+                gauge(set, "master.available", "1 while a master accepts writes.", known -> known.hasMaster() ? 1 : 0),
                 // rrs_operator_set_quorum_met{namespace,set}
                 gauge(
                         set,
@@ -173,13 +173,13 @@ public final class OperatorMetrics {
                         "1 while one Kubernetes node or zone holds enough voters to block the set.",
                         known -> known.votersAreConcentrated() ? 1 : 0),
                 // rrs_operator_set_master_changes{namespace,set}
-                gauge(set, "master.changes", "Failovers and switchovers since it was made.", SetFigures::masterChanges),
+                gauge(set, "master.changes", "Failovers and switchovers since the set was created.", SetFigures::masterChanges),
                 // rrs_operator_set_blocked{namespace,set}
                 gauge(set, "blocked", "1 while no master can be elected.", isIn(Phase.BLOCKED)),
                 // rrs_operator_set_hibernated{namespace,set}
-                gauge(set, "hibernated", "1 while no node is to run.", isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
+                gauge(set, "hibernated", "1 while the set is hibernating or hibernated.", isIn(Phase.HIBERNATING, Phase.HIBERNATED)),
                 // rrs_operator_set_unattended{namespace,set}
-                gauge(set, "unattended", "1 while it is paused or invalid.", isIn(Phase.PAUSED, Phase.INVALID)));
+                gauge(set, "unattended", "1 while the set is paused or its spec is invalid.", isIn(Phase.PAUSED, Phase.INVALID)));
     }
 
     private static ToDoubleFunction<SetFigures> isIn(Phase... phases) {
@@ -205,7 +205,7 @@ public final class OperatorMetrics {
         if (figures.total().isPositive()) {
             timer(
                             "rrs.operator.failover.duration",
-                            "From the old master's last sign of life to the new master.",
+                            "Time from the old master's last response until the new master took over.",
                             Tags.of("kind", figures.kind()),
                             FAILOVER_BUCKETS)
                     .record(figures.total());
@@ -213,7 +213,7 @@ public final class OperatorMetrics {
         if (figures.total().isPositive() && !figures.detect().isNegative()) {
             timer(
                             "rrs.operator.failover.detection",
-                            "From the old master's last sign of life to the judgement that it is dead.",
+                            "Time from the old master's last response until it was declared dead.",
                             Tags.of("kind", figures.kind()),
                             FAILOVER_BUCKETS)
                     .record(figures.detect());
@@ -222,7 +222,7 @@ public final class OperatorMetrics {
 
     private Counter attempts(String kind, String outcome) {
         return Counter.builder("rrs.operator.failovers")
-                .description("Changes of epoch, by what they were for and how they ended.")
+                .description("Epoch changes, such as failovers, by kind and outcome.")
                 .tags(Tags.of("kind", kind, "outcome", outcome))
                 .register(registry);
     }
@@ -249,7 +249,7 @@ public final class OperatorMetrics {
     public void reconciled(String outcome, Duration took) {
         timer(
                         "rrs.operator.reconcile.duration",
-                        "How long the operator was at one set at a time.",
+                        "Duration of one reconcile of a set.",
                         Tags.of("outcome", outcome),
                         RECONCILE_BUCKETS)
                 .record(took);
@@ -263,7 +263,7 @@ public final class OperatorMetrics {
     private Timer probe(boolean answered) {
         return timer(
                 "rrs.operator.node.probe.duration",
-                "How long a data node took to tell its status.",
+                "Latency of status requests to data nodes.",
                 Tags.of("outcome", answered ? "answered" : "failed"),
                 PROBE_BUCKETS);
     }
@@ -286,7 +286,7 @@ public final class OperatorMetrics {
 
     private Counter events(Reason reason) {
         return Counter.builder("rrs.operator.events")
-                .description("What happened to sets, by reason.")
+                .description("Events emitted, by reason.")
                 .tag("reason", reason.word())
                 .register(registry);
     }
@@ -294,7 +294,7 @@ public final class OperatorMetrics {
     /// rrs_operator_events_dropped_total{why}
     void eventDropped(String why) {
         Counter.builder("rrs.operator.events.dropped")
-                .description("Events that no Event object tells of; the log has them all.")
+                .description("Events that were logged but not written to the API server.")
                 .tag("why", why)
                 .register(registry)
                 .increment();

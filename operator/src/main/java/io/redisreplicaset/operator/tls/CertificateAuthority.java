@@ -50,7 +50,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
             return new CertificateAuthority(sign(draft, keys.getPrivate()), keys.getPrivate());
         } catch (GeneralSecurityException | IOException | OperatorCreationException missing) {
-            throw new IllegalStateException("every JDK has P-256", missing);
+            throw new IllegalStateException("cannot create a P-256 CA certificate", missing);
         }
     }
 

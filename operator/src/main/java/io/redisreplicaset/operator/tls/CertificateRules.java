@@ -66,11 +66,11 @@ public final class CertificateRules {
         Instant begin = Credentials.begin(credentials.leaf());
         if (begin.isAfter(now)) {
             throw new InvalidTlsSecretException(
-                    field, "a certificate that is valid now", "one that begins at " + begin);
+                    field, "a certificate that is valid now", "one that is not valid before " + begin);
         }
         if (!credentials.notAfter().isAfter(now)) {
             throw new InvalidTlsSecretException(
-                    field, "a certificate that is valid now", "a chain that ended at " + credentials.notAfter());
+                    field, "a certificate that is valid now", "a chain that expired at " + credentials.notAfter());
         }
         if (!isInOrder(credentials.chain())) {
             throw new InvalidTlsSecretException(

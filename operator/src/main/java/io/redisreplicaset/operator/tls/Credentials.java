@@ -151,7 +151,8 @@ public record Credentials(List<X509Certificate> chain, PrivateKey key, List<X509
         }
     }
 
-    /// Uses JKS because the store stays in memory, so the 10,000 hashing rounds of PKCS #12 would be wasted.
+    /// Creates an empty in-memory key store. It is JKS, because the 10,000 hashing rounds of PKCS #12 would be
+    /// wasted on a store that is never saved.
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);

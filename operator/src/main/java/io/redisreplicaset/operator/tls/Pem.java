@@ -91,7 +91,7 @@ public final class Pem {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(der(certificate)));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JDK has SHA-256", missing);
+            throw new IllegalStateException("this JVM does not support SHA-256", missing);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Pem {
         try {
             return certificate.getEncoded();
         } catch (CertificateEncodingException impossible) {
-            throw new IllegalStateException("a certificate that was read can be written", impossible);
+            throw new IllegalStateException("cannot encode the certificate as DER", impossible);
         }
     }
 }

@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 public record Rollover(
         Credentials given, Credentials wanted, Map<String, Optional<NodeStatus.Certificates>> nodes, Instant now) {
 
-    /// This close to the old certificate's expiry, stop waiting for a lagging node, or all nodes would lose their
-    /// links.
+    /// When the old certificate expires within this time, the new one is deployed even if some node does not trust
+    /// its CA yet. Otherwise the expiry would break the links of all nodes.
     static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
 
-    /// Allows for the CAs of two Secrets, plus as many again that are being retired.
+    /// The maximum number of trusted CAs during a rotation: those of the user's two TLS Secrets, plus as many old ones.
     private static final int MAX_AUTHORITIES = 4 * Pem.MAX_CERTIFICATES;
 
     public sealed interface Step {
@@ -50,17 +50,18 @@ public record Rollover(
                     .distinct()
                     .limit(MAX_AUTHORITIES)
                     .toList();
-            return new Step.Deploy(given.trusting(both), "The nodes are given a new CA to trust");
+            return new Step.Deploy(given.trusting(both), "Adding a new CA to the nodes' trust store");
         }
         if (!given.chain().equals(wanted.chain())) {
             return replaceCertificate();
         }
         String leaf = Pem.fingerprint(given.leaf());
         if (!wanted.authorities().containsAll(given.authorities())) {
-            return waitFor(node -> node.own().equals(leaf), "show the new certificate")
+            return waitFor(node -> node.own().equals(leaf), "present the new certificate")
                     .orElse(new Step.Deploy(wanted, "The nodes no longer trust a former CA"));
         }
-        // No further step depends on this wait, so ignore data nodes that are down.
+        // Finally, wait for the reachable data nodes to load the new certificates. Nodes that are down are ignored,
+        // because no later step depends on them.
         Set<String> authorities = fingerprints(given.authorities());
         return new Rollover(given, wanted, answering(), now)
                 .waitFor(
@@ -75,7 +76,7 @@ public record Rollover(
         Step give = new Step.Deploy(
                 wanted.trusting(
                         Stream.concat(given.authorities().stream(), ended).toList()),
-                "The nodes are given a certificate that ends at " + wanted.notAfter());
+                "Deploying a new certificate that expires at " + wanted.notAfter());
         List<X509Certificate> anchor = wanted.anchor(now).stream().toList();
         boolean isOfTheSameAuthority = given.trusting(anchor).isValid(now);
         if (isOfTheSameAuthority || given.notAfter().isBefore(now.plus(EXPIRY_MARGIN))) {

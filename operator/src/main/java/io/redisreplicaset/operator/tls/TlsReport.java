@@ -31,22 +31,22 @@ public record TlsReport(boolean isReady, String reason, String message, Optional
             Collection<TlsSetup> present,
             Instant now) {
         if (refusal.isPresent() || given.isEmpty()) {
-            String kept = given.map(old -> "; the nodes keep their certificate, which ends at " + old.notAfter())
-                    .orElse("; no node gets TLS until then");
+            String kept = given.map(old -> "; the nodes keep their certificate, which expires at " + old.notAfter())
+                    .orElse("; TLS is not enabled on any node until this is fixed");
             return warning(false, Reason.CERTIFICATE_REJECTED, refusal.orElse("There is no certificate") + kept);
         }
         if (waiting.isPresent()) {
             return new TlsReport(false, "Pending", waiting.get(), Optional.empty());
         }
         if (!present.stream().allMatch(wanted::equals)) {
-            String message = "Rolling updates take the nodes to replicaset-tls "
+            String message = "Rolling updates are moving the nodes to replicaset-tls "
                     + wanted.mode().directive() + " and tls-auth-clients "
                     + wanted.clientAuth().directive();
             return new TlsReport(false, "Migrating", message, Optional.empty());
         }
         Instant end = given.get().notAfter();
         Duration life = Duration.between(Credentials.begin(given.get().leaf()), end);
-        String message = "The certificate ends at " + end;
+        String message = "The certificate expires at " + end;
         return now.plus(life.dividedBy(EXPIRY_WARNING_DIVISOR)).isAfter(end)
                 ? warning(true, Reason.CERTIFICATE_EXPIRING, message + ", and was not renewed")
                 : new TlsReport(true, "CertificateInForce", message, Optional.empty());

@@ -21,7 +21,8 @@ public sealed interface Action {
             events = List.copyOf(events);
         }
 
-        /// The kind of the change of master that this write completes; the record does not keep it.
+        /// Returns whether this status update completes a failover or a switchover. Derived from its Events,
+        /// because the stored state does not say.
         public FailoverKind reportedKind() {
             boolean isSwitchover = events.stream()
                     .map(Emit::reason)
@@ -30,8 +31,9 @@ public sealed interface Action {
         }
     }
 
-    /// Asks the data node to promise `epoch` to this coordinator. Afterwards its status shows the promise, or is
-    /// unknown, or the node has rejected the command. Timeout: [Deadlines#COMMAND].
+    /// Asks the data node to durably promise this coordinator that it will serve no epoch before `epoch`, much like
+    /// a Raft vote. Afterwards its status shows the promise, or is unknown, or the node has rejected the command.
+    /// Timeout: [Deadlines#COMMAND].
     record Fence(String node, long epoch) implements Action {}
 
     /// Promotes the data node to master of `epoch`. Afterwards its status shows that, or is unknown (it may have been

@@ -9,7 +9,8 @@ public record Activity(Work work, long busyMillis, long stalledMillis, String st
 
     public static final Activity IDLE = new Activity(Work.NONE, 0, 0, "");
 
-    /// A replica under load often has stream data waiting for a few milliseconds.
+    /// Shorter replication delays are ignored, because a replica under load often has unapplied data for a few
+    /// milliseconds.
     private static final long MIN_LAG_MILLIS = 100;
 
     /// The kind of work that occupies the data node's main thread.
@@ -20,7 +21,7 @@ public record Activity(Work work, long busyMillis, long stalledMillis, String st
         WRITING_SCRIPT("a script that has written"),
         /// A script on an older release, which only replies `-BUSY` and never kills scripts itself.
         UNREPORTED_SCRIPT("a script"),
-        /// A long command other than a script. The data node cannot promise an epoch until it finishes.
+        /// A long command other than a script. The data node cannot vote in an election until it finishes.
         COMMAND("a command");
 
         private final String words;
@@ -47,7 +48,7 @@ public record Activity(Work work, long busyMillis, long stalledMillis, String st
         return work != Work.NONE;
     }
 
-    /// Whether a replica may be on its way to being stalled.
+    /// Whether a replica has applied nothing for at least 100 ms although its upstream is ahead.
     public boolean isLagging() {
         return stalledMillis >= MIN_LAG_MILLIS;
     }

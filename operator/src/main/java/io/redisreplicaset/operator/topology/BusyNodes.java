@@ -26,7 +26,8 @@ public record BusyNodes(ClusterView view) {
         return status.activity().busyMillis() >= limitMillis() + grace;
     }
 
-    /// The time that the master has been busy does not count: it may hold back writes that it has already announced.
+    /// Whether a replica has applied nothing for the detection timeout although its upstream is ahead. Time that
+    /// the master spends in a long command is not counted, because it may report offsets that it has not sent yet.
     public boolean isStalled(NodeStatus status) {
         long stalledMillis = status.activity().stalledMillis();
         if (stalledMillis < detectionMillis() || status.role() != NodeRole.REPLICA || isBusy(status)) {
@@ -42,7 +43,8 @@ public record BusyNodes(ClusterView view) {
         return isBusy(status) || isStalled(status);
     }
 
-    /// `FENCE` is answered during a script, but not during any other command.
+    /// Whether the data node is too busy to vote in an election. It answers the vote request (`FENCE`) during a
+    /// script, but not during any other long command.
     public boolean cannotPromise(NodeStatus status) {
         return status.activity().work() == Activity.Work.COMMAND && isBusy(status);
     }
@@ -58,8 +60,8 @@ public record BusyNodes(ClusterView view) {
                 .isPresent();
     }
 
-    /// Continues a sentence that begins with the data node's name. It contains no age, so the status is not rewritten
-    /// while time passes.
+    /// Describes why a data node is busy or stalled, as text to follow its name. Omits the elapsed time, which
+    /// would cause constant status updates.
     public Optional<String> describe(NodeStatus status) {
         Activity activity = status.activity();
         if (isBusy(status)) {

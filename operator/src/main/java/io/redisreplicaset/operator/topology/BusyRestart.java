@@ -4,11 +4,11 @@ import io.redisreplicaset.operator.api.LinkStatus;
 import io.redisreplicaset.operator.api.Reason;
 import java.util.List;
 
-/// Restarts a data node that stays busy past the busy timeout.
+/// Restarts a data node that stays in one command past the busy timeout.
 ///
-/// It will most likely be killed, and is then not intact until it has synced. So a restart needs a master that holds
-/// every committed write and is not busy itself, and a majority of intact voters without the data node. One is
-/// restarted at a time.
+/// It will most likely be killed, and may then lack acknowledged writes until it has resynced. So a restart needs a
+/// master that holds every committed write and is not busy itself, and a majority of other voters that have lost no
+/// writes. One data node is restarted at a time.
 public final class BusyRestart {
     /// The extra wait after the busy timeout, in detection timeouts, so that the data node can kill a script itself
     /// first.
@@ -30,7 +30,8 @@ public final class BusyRestart {
                 .orElse(List.of());
     }
 
-    /// Loading and saving may take any time. A data node in `fenced-nodes` is left as it is for inspection.
+    /// Whether a replica has been in one command for so long that it should be restarted. Never true while it loads
+    /// or saves, which may take any time, or while the `fenced-nodes` annotation keeps it for inspection.
     private static boolean isStuck(ClusterView view, ObservedNode node) {
         SetIntent intent = view.intent();
         long limitMillis = intent.busyTimeout()
@@ -54,8 +55,8 @@ public final class BusyRestart {
                         .isPresent();
     }
 
-    /// Whether enough intact voters remain without `node`. A set of two needs only one, since it elects without a
-    /// majority.
+    /// Whether an election could succeed without `node`, counting only voters that provably hold all writes they
+    /// acknowledged. A set of two needs only one, since it elects without a majority.
     private static boolean canSpare(ClusterView view, VoterGroup group, ObservedNode node) {
         if (group.voters().stream().noneMatch(voter -> node.isDisk(voter.nodeId()))) {
             return true;

@@ -30,7 +30,7 @@ final class CanaryStart {
                 .filter(node -> (node.trouble().isPresent() || node.address().isEmpty()) && !node.deleting())
                 .filter(node -> !node.revision().equals(view.intent().revision()))
                 .<Action>map(node ->
-                        new Action.DeleteNode(node.name(), "it does not run, and the specification is another one now"))
+                        new Action.DeleteNode(node.name(), "it is not running, and the spec has changed"))
                 .toList();
     }
 

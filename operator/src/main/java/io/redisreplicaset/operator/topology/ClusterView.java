@@ -25,8 +25,8 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
                         record.unfinished().map(group -> group.withNames(observed))));
     }
 
-    /// Whether a data node knows of an epoch that the record never reserved. The record was then lost or restored from
-    /// a backup, and may have missed a master.
+    /// Whether a data node knows of a later epoch than the set's stored status. The status was then lost or
+    /// restored from a backup, and may not name the latest master.
     public boolean recordIsBehind() {
         return observed.nodes().stream()
                 .flatMap(node -> node.status().known().stream())
@@ -57,12 +57,13 @@ public record ClusterView(SetRecord record, ObservedSet observed, SetIntent inte
         return new BusyNodes(this);
     }
 
-    /// The mode by which writes were last acknowledged, and so the one that an election has to follow. The spec may
-    /// name another during a rolling update.
+    /// Returns the durability mode under which writes were last acknowledged, which an election must follow. The
+    /// spec may name another during a rolling update.
     public Durability durability() {
         Durability wanted = intent.durability();
         Durability recorded = record.durability().orElse(wanted);
-        // A master that is missing from the record may already have used the spec's durability mode.
+        // If the stored status is outdated, use the spec's stricter mode: a master that was never recorded may already
+        // have acknowledged writes under it.
         return !recorded.waitsForQuorum() && wanted.waitsForQuorum() && recordIsBehind() ? wanted : recorded;
     }
 

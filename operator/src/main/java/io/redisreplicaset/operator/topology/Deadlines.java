@@ -32,7 +32,7 @@ public final class Deadlines {
     /// How long a data node may take to answer after a hibernation before the set counts as blocked.
     public static final Duration WAKING = Duration.ofMinutes(5);
 
-    /// How long a voter change waits for its marker to commit before a rollback is considered.
+    /// How long a change of voters may wait for a quorum to replicate it before a rollback is considered.
     public static final Duration VOTER_COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
     /// How long a replaced node must be ready and synced before the next one is touched.

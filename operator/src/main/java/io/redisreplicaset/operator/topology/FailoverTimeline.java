@@ -36,11 +36,11 @@ public record FailoverTimeline(
     private static final Pattern SPAN = Pattern.compile("(detect|fence|select|promote|route) (\\d{1,12}) ms[,;)]");
 
     public enum Stage {
-        DETECT("The master is silent, until the other nodes and a second witness agree that it is gone."),
-        FENCE("A new epoch is reserved, and the nodes promise to take nothing of an older one any more."),
-        SELECT("The node that holds the most is chosen, and that is stored before anybody is promoted."),
-        PROMOTE("That node is told to be master, and says that it is."),
-        ROUTE("New connections of clients are led to it. This comes after the total.");
+        DETECT("The master stops responding, and the other nodes and a second witness confirm " + "that it is down."),
+        FENCE("A new epoch is reserved, and the nodes promise to reject writes from older epochs."),
+        SELECT("The most up-to-date node is chosen, and the choice is stored before promotion."),
+        PROMOTE("The chosen node is promoted and confirms that it is master."),
+        ROUTE("New client connections are routed to the new master. Not included in the total.");
 
         private final String sentence;
 

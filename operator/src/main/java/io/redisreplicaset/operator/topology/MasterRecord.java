@@ -1,4 +1,4 @@
 package io.redisreplicaset.operator.topology;
 
-/// The master that the set's record names, and the epoch that it was promoted in.
+/// The current master according to the set's stored status, and the epoch in which it was promoted.
 public record MasterRecord(Voter node, long epoch) {}

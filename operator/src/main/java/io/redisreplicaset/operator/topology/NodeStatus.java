@@ -60,7 +60,8 @@ public record NodeStatus(
     /// @param isFull whether commands that add data are rejected, or recently were: see `FullMemoryHold`
     public record MemoryBudget(long configuredBytes, long limitBytes, boolean isFull) {}
 
-    /// The highest epoch that the data node has promised, and the coordinator that it promised it to.
+    /// A data node's durable commitment to serve no epoch before `epoch`, much like a Raft vote. `to` is the
+    /// operator process that requested it.
     public record Promise(long epoch, String to) {}
 
     /// The last epoch marker in the data node's replication stream, which identifies the epoch of its data.

@@ -33,7 +33,9 @@ public final class ObservedChanges {
         return events;
     }
 
-    /// Changes on a replica are reported when it is promoted. A change of voters fences the master only briefly.
+    /// Returns the CONFIG SET and ACL changes on this node that were already warned about. None if it was a
+    /// replica, so that they are reported on promotion. A master that was briefly fenced for a voter change is not
+    /// warned about again.
     private static RuntimeChanges reportedChanges(Optional<LastSeen> seen, NodeStatus now) {
         return seen.map(LastSeen::status)
                 .filter(then -> then.runId().equals(now.runId()) && then.isUnbrokenMasterOf(then.epoch()))
@@ -46,16 +48,16 @@ public final class ObservedChanges {
         List<Action.Emit> events = new ArrayList<>();
         if (!then.nodeId().equals(now.nodeId())) {
             events.add(Action.emit(
-                    Reason.NODE_REPLACED, name + " is on another disk, and has to copy the data first", name));
+                    Reason.NODE_REPLACED, name + " has a new disk and needs a full sync", name));
         } else if (!then.runId().equals(now.runId()) && !seen.wasLeaving()) {
             events.add(Action.emit(
                     Reason.NODE_RESTARTED,
-                    name + " runs as a new process" + (now.intact() ? "" : ", and may lack writes that it had"),
+                    name + " has restarted" + (now.intact() ? "" : ", and may have lost writes"),
                     name));
         }
         if (now.hasFailedToApply() && !now.link().error().equals(then.link().error())) {
             events.add(Action.emit(
-                    Reason.REPLICATION_FAILED, name + " " + now.link().error() + "; it copies everything anew", name));
+                    Reason.REPLICATION_FAILED, name + " " + now.link().error() + "; it needs a full sync", name));
         }
         // A voter change fences the master only briefly, so it gets no NodeFenced Event.
         boolean staysMaster = view.record()
@@ -66,8 +68,8 @@ public final class ObservedChanges {
             boolean hasPromised = now.promisedEpoch() > then.epoch();
             events.add(Action.emit(
                     Reason.NODE_FENCED,
-                    name + " takes no more writes: it "
-                            + (hasPromised ? "promised epoch " + now.promisedEpoch() : "heard of a later epoch"),
+                    name + " no longer accepts writes: it "
+                            + (hasPromised ? "promised epoch " + now.promisedEpoch() : "learned of a later epoch"),
                     name));
         }
         return events;
@@ -90,7 +92,7 @@ public final class ObservedChanges {
                     .filter(status -> status.link().status() == LinkStatus.SYNC)
                     .ifPresent(status -> events.add(Action.emit(
                             Reason.NODE_RESYNCING,
-                            node.name() + " copies the data of "
+                            node.name() + " is doing a full sync from "
                                     + status.link()
                                             .upstream()
                                             .map(view.observed()::nameAt)
@@ -105,6 +107,6 @@ public final class ObservedChanges {
             return List.of();
         }
         Reason reason = now.replicas() > then.replicas() ? Reason.SCALED_UP : Reason.SCALED_DOWN;
-        return List.of(Action.emit(reason, "From " + then.replicas() + " to " + now.replicas() + " nodes"));
+        return List.of(Action.emit(reason, "Scaling from " + then.replicas() + " to " + now.replicas() + " nodes"));
     }
 }

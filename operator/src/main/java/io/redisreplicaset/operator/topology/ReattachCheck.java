@@ -6,7 +6,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Decides when a replica that bypasses its relay in the replication tree may reattach to it.
+/// Decides when a replica may move back to its parent in the replication tree (the relay), which it bypassed while that
+/// parent was unavailable.
 ///
 /// Their offsets must be nearly equal. A relay that is behind rejects the replica, and is more than a backlog ahead by
 /// the retry; a relay that is far ahead is already past the backlog. Both cases cost a full sync.
@@ -34,7 +35,7 @@ record ReattachCheck(ClusterView view, ObservedNode node, ObservedNode relay) {
         Stream<Action> questions = Stream.of(relay, node)
                 .filter(each -> each.status().at().isBefore(second))
                 .map(each -> new Action.PollStatus(each.name()));
-        String doing = "waiting for " + relay.name() + " and " + node.name() + " to be level";
+        String doing = "waiting for " + relay.name() + " and " + node.name() + " to reach the same offset";
         return Stream.concat(questions, Stream.of(new Action.WaitUntil(second.plusSeconds(1), doing)))
                 .toList();
     }

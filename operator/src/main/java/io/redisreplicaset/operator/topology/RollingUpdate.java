@@ -25,7 +25,8 @@ final class RollingUpdate {
         List<ObservedNode> outdated = outdated(view);
         Optional<String> updatingTo = view.record().updatingTo();
         if (outdated.isEmpty()) {
-            // This also covers a rollback to the previous revision, which leaves nothing to replace.
+            // No pod is outdated, so complete the update in progress, if any. This includes an update that the user has
+            // rolled back.
             return updatingTo.isPresent() ? completion(view) : new Plan(List.of(), Optional.empty());
         }
         Optional<RolloutGates.Hold> hold = pace(view).hold();
@@ -50,7 +51,7 @@ final class RollingUpdate {
         return new Plan(said, Optional.empty());
     }
 
-    /// Returns the next replica to replace, which therefore need not become a voter.
+    /// Returns the replica that the rolling update replaces next. There is no need to make it a voter before then.
     static Optional<ObservedNode> nextReplica(ClusterView view) {
         return outdated(view).stream()
                 .filter(_ -> pace(view).hold().isEmpty())
@@ -76,7 +77,7 @@ final class RollingUpdate {
         return save(
                 view,
                 Optional.of(revision),
-                Action.emit(Reason.ROLLING_UPDATE_STARTED, count + " nodes are replaced by revision " + revision));
+                Action.emit(Reason.ROLLING_UPDATE_STARTED, count + " nodes will be updated to revision " + revision));
     }
 
     private static Plan completion(ClusterView view) {
@@ -232,18 +233,18 @@ final class RollingUpdate {
             if (isNew && node.refusesToRun()) {
                 actions.add(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        node.trouble().orElseThrow().sentence() + "; no other node is touched until it serves",
+                        node.trouble().orElseThrow().sentence() + "; the update is halted until it is healthy",
                         node.name()));
             } else if (failure.isPresent()) {
                 actions.add(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        node.name() + " " + failure.get() + "; no other node gets this revision until it can",
+                        node.name() + " " + failure.get() + "; the update is halted until this is fixed",
                         node.name()));
             } else if (isNew && !serves(view, node.name()) && !deadline.isAfter(view.now())) {
                 actions.add(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        node.name() + " does not serve " + Deadlines.UPDATE_STEP.toMinutes()
-                                + " minutes after it was replaced; no other node is touched until it does",
+                        node.name() + " is still not healthy " + Deadlines.UPDATE_STEP.toMinutes()
+                                + " minutes after it was replaced; the update is halted until it recovers",
                         node.name()));
             }
         }

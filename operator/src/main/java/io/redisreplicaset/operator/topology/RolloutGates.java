@@ -20,7 +20,7 @@ public record RolloutGates(boolean masterIsApproved, Duration stabilization, lon
         /// The replacement pod would be rejected.
         record Refused(String why) implements Hold {}
 
-        /// The check is still pending. This is usually brief, so no Event is emitted.
+        /// The dry run of the replacement pod has no result yet. This is usually brief, so no Event is emitted.
         record Undecided() implements Hold {}
     }
 

@@ -15,7 +15,7 @@ public record RuntimeChanges(List<String> settings, List<String> users) {
     /// Control characters are masked, because clients choose user names and the message reaches logs and terminals.
     private static final Pattern UNPRINTABLE = Pattern.compile("\\p{C}");
 
-    /// Excluded from the warning: this setting is per data node, so it should not follow the master or go in
+    /// Changing this setting with CONFIG SET raises no warning: it is per data node, so it does not belong in
     /// `spec.config`.
     private static final String PRIORITY = "replica-priority";
 
@@ -24,7 +24,8 @@ public record RuntimeChanges(List<String> settings, List<String> users) {
         users = List.copyOf(users);
     }
 
-    /// The warning for the names that `reported` lacks. A client that keeps changing one setting raises it once.
+    /// Returns a warning Event for the changed settings and users that are not in `reported`, so that each is
+    /// warned about only once.
     Optional<Action.Emit> warning(String master, RuntimeChanges reported) {
         List<String> configurable = settings.stream()
                 .filter(name -> !ConfigKeys.isOwned(name) && !name.equals(PRIORITY))

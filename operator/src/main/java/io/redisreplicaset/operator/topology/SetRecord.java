@@ -62,7 +62,8 @@ public record SetRecord(
         return rootEpoch > 0;
     }
 
-    /// All groups from which an election needs promises.
+    /// Returns the voter groups in each of which an election needs a quorum: the current one and, during a voter
+    /// change, the new one.
     public List<VoterGroup> groups() {
         List<VoterGroup> groups = new ArrayList<>(2);
         if (!config.isEmpty()) {
@@ -132,7 +133,7 @@ public record SetRecord(
                 durability);
     }
 
-    /// Records the attempt's target, which may be promoted once this record is stored.
+    /// Returns a copy that names the node chosen as the next master. It may be promoted only after this copy is stored.
     public SetRecord withTarget(Attempt promoting, long newRootEpoch) {
         return new SetRecord(
                 version,

@@ -45,7 +45,8 @@ public final class TopologyPlanner {
     public static Plan plan(ClusterView view, ObservedNode master) {
         List<Action> actions = new ArrayList<>(carefulPlan(view, master).actions());
         actions.addAll(departures(view));
-        // A voter change or new epoch needs the master's promise. If it cannot persist one, switch over first.
+        // Any new epoch under the same master requires that master to write it to disk. If it cannot, try a switchover
+        // first.
         boolean canPromise = view.fresh(master).filter(NodeStatus::canPromise).isPresent();
         Optional<EpochChangeRequest> request = (canPromise ? renewal(view) : Optional.<EpochChangeRequest>empty())
                 .or(() -> neededSwitchover(view, master))
@@ -104,11 +105,11 @@ public final class TopologyPlanner {
         if (isStaleMaster) {
             actions.add(Action.emit(
                     Reason.STALE_MASTER_DEMOTED,
-                    node.name() + " still was master of epoch " + status.epoch() + "; it follows " + upstream + " now",
+                    node.name() + " was a stale master of epoch " + status.epoch() + "; demoting it to a replica of " + upstream,
                     node.name()));
         } else if (!status.link().upstream().equals(Optional.of(address.toString()))) {
             actions.add(
-                    Action.emit(Reason.REPLICA_REPOINTED, node.name() + " is told to follow " + upstream, node.name()));
+                    Action.emit(Reason.REPLICA_REPOINTED, node.name() + " is configured to replicate from " + upstream, node.name()));
         }
         return actions;
     }
@@ -189,7 +190,8 @@ public final class TopologyPlanner {
         return actions;
     }
 
-    /// Requests a new epoch if a data node promised one that never got a master. Until then that node cannot replicate.
+    /// Requests a new epoch for the current master if a data node voted in a later election that was aborted. That
+    /// node refuses to replicate from a master with an older epoch.
     private static Optional<EpochChangeRequest> renewal(ClusterView view) {
         long epoch = view.record().master().map(MasterRecord::epoch).orElse(0L);
         return view.observed().nodes().stream()
@@ -301,7 +303,8 @@ public final class TopologyPlanner {
         return VoterPlan.nextChange(view);
     }
 
-    /// Proposes different voters if the group sent to the master can no longer commit its epoch marker.
+    /// Proposes different voters if a voter change is stuck, because too few of the `pending` voters remain to
+    /// acknowledge it.
     public static Optional<EpochChangeRequest> fallbackVotersFor(VoterGroup pending, ClusterView view) {
         return VoterPlan.fallback(view, pending);
     }

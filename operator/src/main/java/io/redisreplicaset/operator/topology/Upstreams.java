@@ -112,7 +112,8 @@ final class Upstreams {
         return silentMillis < 0 ? Optional.empty() : Optional.of(at);
     }
 
-    /// Returns the polls and timers that detect when replicas may reattach to the relays that they bypassed.
+    /// Returns the polls and timers that detect when a replica may move back to its recovered parent in the
+    /// replication tree.
     List<Action> reattachChecks() {
         TreeLayout layout = layout();
         return view.observed().nodes().stream()
@@ -142,7 +143,8 @@ final class Upstreams {
 
     /// Returns the pending reattach check if the node bypasses `relay` and cannot move back to it yet.
     private Optional<ReattachCheck> pendingReattach(ObservedNode node, ObservedNode relay, TreeLayout layout) {
-        // A link counts as down during a full sync, so use the heartbeats in that case.
+        // Check that the replica's current upstream still feeds it. A link counts as down during a full sync, so use
+        // heartbeats then.
         boolean isServed = view.fresh(node)
                 .filter(status -> status.link().status() == LinkStatus.SYNC
                         ? !missesHeartbeats(node)
@@ -175,7 +177,8 @@ final class Upstreams {
     }
 
     private boolean canRelayTo(ObservedNode candidate, ObservedNode node) {
-        // A relay that fails to apply the stream may be disconnected for minutes, along with its whole subtree.
+        // Do not use a replica as an upstream if it failed to apply the replication stream: it may be disconnected for
+        // minutes, along with every replica below it.
         Optional<NodeStatus> status = view.fresh(candidate)
                 .filter(known -> known.role() == NodeRole.REPLICA && !known.hasFailedToApply())
                 .filter(known -> !view.busyNodes().isBusyOrStalled(known));

@@ -22,7 +22,7 @@ record Archive(Store store) {
     /// Fails if the backup already exists. Called first, so bad credentials fail before a data node starts a snapshot.
     void requireFree(String path) throws IOException {
         if (checksum(path).isPresent()) {
-            throw new IOException(path + " is there already, and no backup is overwritten");
+            throw new IOException(path + " already exists; backups are never overwritten");
         }
     }
 
@@ -83,7 +83,7 @@ record Archive(Store store) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has " + algorithm, e);
+            throw new IllegalStateException("this JVM does not support " + algorithm, e);
         }
     }
 }

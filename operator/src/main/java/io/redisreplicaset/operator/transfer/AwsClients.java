@@ -49,7 +49,8 @@ record AwsClients(S3Settings settings, Limits limits) {
     /// @param request the timeout for one attempt, from its first byte to the response headers
     /// @param firstBackoff doubles with each attempt
     record Limits(Duration request, Duration firstBackoff) {
-        /// Allows a part to be sent at 46 KiB/s, and a new pod to be without a network for at least 15 s.
+        /// The timeout lets an 8 MiB upload part be sent at 46 KiB/s. The retries cover a new pod that has no
+        /// network for its first 15 s.
         static final Limits DEFAULT = new Limits(Duration.ofMinutes(3), Duration.ofMillis(500));
     }
 
@@ -66,13 +67,15 @@ record AwsClients(S3Settings settings, Limits limits) {
                 .build();
     }
 
-    /// Trusts the public CAs too: a bucket behind a private CA can still take its tokens from Amazon.
+    /// Builds the STS client. It trusts public CAs as well as the user's, because a bucket behind a private CA may
+    /// still use tokens from Amazon's STS.
     StsClient sts(Optional<URI> endpoint) throws IOException {
         List<X509Certificate> authorities = new ArrayList<>(privateAuthorities());
         if (!authorities.isEmpty()) {
             authorities.addAll(List.of(trustManager(List.of()).getAcceptedIssuers()));
         }
-        // EKS sets the cluster's region, whose STS may be the only one that a private network reaches.
+        // Prefer AWS_REGION, which EKS sets to the cluster's region: a private network may reach only that region's
+        // STS.
         Region region = Region.of(SdkSystemSetting.AWS_REGION.getStringValue().orElse(settings.region()));
         var builder = configure(StsClient.builder(), region, AnonymousCredentialsProvider.create())
                 .httpClient(http(endpoint.map(URI::getScheme).orElse("https"), authorities));
@@ -82,7 +85,8 @@ record AwsClients(S3Settings settings, Limits limits) {
         return builder.build();
     }
 
-    /// The CRD's patterns admit host names that `URI` does not, such as `a..b`.
+    /// Rejects a URL without a valid host and port. The CRD's validation admits host names that `URI` cannot parse,
+    /// such as `a..b`.
     private static URI valid(String field, URI url) throws IOException {
         if (url.getHost() == null || url.getScheme() == null || url.getPort() > MAX_PORT) {
             throw new IOException(field + ": expected a URL with a valid host name and port, got " + url);
@@ -90,7 +94,7 @@ record AwsClients(S3Settings settings, Limits limits) {
         return url;
     }
 
-    /// Always the regional host name, which egress rules may list.
+    /// Returns the regional Amazon S3 endpoint, never the global one, so that egress rules can list its host name.
     static URI amazonEndpoint(String region) {
         return URI.create("https://s3." + region + "."
                 + PartitionMetadata.of(Region.of(region)).dnsSuffix());
@@ -112,7 +116,8 @@ record AwsClients(S3Settings settings, Limits limits) {
                 .maxAttempts(MAX_ATTEMPTS)
                 .backoffStrategy(backoff)
                 .throttlingBackoffStrategy(backoff)
-                // The breaker protects a service from many parallel callers, and a transfer is a single one.
+                // Disable the SDK's retry circuit breaker: it protects a service from many parallel callers, and a
+                // backup sends one request at a time.
                 .circuitBreakerEnabled(false)
                 .retryOnException(failure -> failure instanceof AwsServiceException refused
                         && refused.statusCode() == HttpURLConnection.HTTP_CLIENT_TIMEOUT)

@@ -39,13 +39,13 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
         try (NodeConnection connection = FirstConnection.DEFAULT.open(() -> open(node))) {
             awaitPosition(connection, wanted);
             if (connection.call(REPLY, List.of("REPLCONF", "rdb-only", "1")) instanceof RespReply.Failure(String why)) {
-                throw new ProtocolException(node.host() + " sends no snapshot: " + why);
+                throw new ProtocolException(node.host() + " refused to send a snapshot: " + why);
             }
             connection.send(List.of("SYNC"));
             NodeConnection.Payload snapshot = connection.payload(READ_TIMEOUT);
             return archive.save(path, snapshot.content(), snapshot.bytes());
         } catch (EOFException | SocketException cut) {
-            throw new IOException(node.host() + " went away: " + cut.getMessage(), cut);
+            throw new IOException(node.host() + " disconnected: " + cut.getMessage(), cut);
         }
     }
 
@@ -82,7 +82,7 @@ record BackupSource(Address node, Address master, Optional<SSLContext> tls, List
     private static Seen readStatus(NodeConnection connection) throws IOException {
         RespReply reply = connection.call(REPLY, List.of("REPLICASET", "STATUS"));
         if (reply instanceof RespReply.Failure(String why)) {
-            throw new ProtocolException("a node tells no status: " + why);
+            throw new ProtocolException("REPLICASET STATUS failed: " + why);
         }
         try {
             StatusMap status = StatusMap.of(reply);

@@ -23,7 +23,7 @@ record FolderStore(Path root) implements Store {
         try {
             long copied = writeDurably(partial(file), content, bytes);
             if (copied < bytes) {
-                throw new EOFException("the snapshot broke off after " + copied + " of " + bytes + " bytes");
+                throw new EOFException("the snapshot was truncated after " + copied + " of " + bytes + " bytes");
             }
             // Without REPLACE_EXISTING, the move fails if the target exists.
             Files.move(partial(file), file);

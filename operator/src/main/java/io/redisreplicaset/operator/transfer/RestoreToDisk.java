@@ -26,7 +26,7 @@ final class RestoreToDisk {
     /// @return a result message for the user
     static String seed(Archive archive, String path, Optional<String> sha256, Path directory) throws IOException {
         if (holdsData(directory)) {
-            throw new IOException("the node's volume holds data, and a restore overwrites none");
+            throw new IOException("the node's volume already holds data, which a restore never overwrites");
         }
         Path partial = directory.resolve(PARTIAL);
         try {

@@ -56,7 +56,8 @@ final class S3Credentials {
                 + " annotation eks.amazonaws.com/role-arn, or an EKS Pod Identity association. Only new pods get it");
     }
 
-    /// The first request is made here, because the SDK's retries of the agent have no backoff.
+    /// Returns a credentials provider for the EKS Pod Identity agent. Makes the first request here, with retries,
+    /// because a new pod may have no network yet and the SDK retries without backoff.
     private static AwsCredentialsProvider podIdentityAgent() throws IOException {
         AwsCredentialsProvider agent = ContainerCredentialsProvider.builder().build();
         FirstConnection.DEFAULT.open(() -> {

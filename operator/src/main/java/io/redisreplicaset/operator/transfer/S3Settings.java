@@ -42,7 +42,7 @@ record S3Settings(
         return file.isPresent() ? Optional.of(Files.readString(file.get())) : Optional.empty();
     }
 
-    /// One key of the Secret that ends up in an HTTP header.
+    /// Reads a key of the mounted S3 Secret whose value goes into an HTTP header, and so must be one line of ASCII.
     Optional<String> secretLine(String key) throws IOException {
         String value = secretFile(key).orElse("").strip();
         // Validate here, because the HTTP client's error would leak the secret value.

@@ -78,7 +78,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
             try {
                 abort(path, upload);
             } catch (IOException too) {
-                LOG.warn("the parts stay until the backup's next attempt, or its removal: {}", too.getMessage());
+                LOG.warn("cannot abort the multipart upload; its parts remain until the backup is retried " + "or removed: {}", too.getMessage());
             }
             throw failed;
         }
@@ -105,7 +105,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
         byte[] part = new byte[(int) Math.min(PART_BYTES, bytes - from)];
         int read = content.readNBytes(part, 0, part.length);
         if (read < part.length) {
-            throw new EOFException("the snapshot broke off after " + (from + read) + " of " + bytes + " bytes");
+            throw new EOFException("the snapshot was truncated after " + (from + read) + " of " + bytes + " bytes");
         }
         return part;
     }
@@ -120,7 +120,7 @@ record S3Store(S3Client client, String bucket, S3Settings.Encryption encryption)
             ResponseInputStream<GetObjectResponse> object =
                     client.getObject(get -> get.bucket(bucket).key(path));
             return Optional.of(new FilterInputStream(object) {
-                // The SDK's close() would first download the rest of the object.
+                // Aborts the download, because the SDK's own close() would first read the rest of the object.
                 @Override
                 public void close() {
                     object.abort();

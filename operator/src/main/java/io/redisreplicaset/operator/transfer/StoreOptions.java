@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 /// The command-line options that select a backup store. Credentials are passed as files, because arguments are not
 /// secret.
 final class StoreOptions {
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "A store on a volume.")
+    @Option(names = "--folder", paramLabel = "FOLDER", description = "The backup directory, for a store on a volume.")
     private @Nullable Path folder;
 
-    @Option(names = "--bucket", paramLabel = "NAME", description = "A store in S3.")
+    @Option(names = "--bucket", paramLabel = "NAME", description = "The bucket, for a store in S3.")
     private @Nullable String bucket;
 
-    @Option(names = "--endpoint", paramLabel = "URL", description = "Default: Amazon's for the region.")
+    @Option(names = "--endpoint", paramLabel = "URL", description = "The S3 endpoint. Default: Amazon's for the region.")
     private @Nullable URI endpoint;
 
     @Option(names = "--region", paramLabel = "NAME", description = "Default: us-east-1.")
@@ -26,7 +26,7 @@ final class StoreOptions {
             names = "--keys",
             paramLabel = "FOLDER",
             description =
-                    "Has the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have AWS_SESSION_TOKEN, ca.crt,"
+                    "A directory with the files AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; may have" + " AWS_SESSION_TOKEN, ca.crt,"
                             + " PROXY_USERNAME and PROXY_PASSWORD.")
     private @Nullable Path keys;
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /// `rrs transfer`. The last line that each command prints is its result, or why it failed.
 @Command(
         name = "transfer",
-        description = "Moves backups. The operator runs it in Jobs, and before the first node of a restored set.",
+        description = "Saves, restores and removes backups. The operator runs it in Jobs and init " + "containers.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         synopsisSubcommandLabel = "COMMAND",
@@ -44,7 +44,7 @@ public final class TransferCommand {
         @Mixin
         StoreOptions store = new StoreOptions();
 
-        @Option(names = "--report", paramLabel = "FILE", description = "Gets the last line too.")
+        @Option(names = "--report", paramLabel = "FILE", description = "Also writes the result line to this file.")
         private @Nullable Path report;
 
         abstract String run() throws IOException, InterruptedException, InvalidTlsSecretException;
@@ -70,26 +70,26 @@ public final class TransferCommand {
 
     @Command(name = "save", description = "Streams a snapshot of a node into a store.")
     static final class Save extends Transfer {
-        @Option(names = "--path", required = true, paramLabel = "PATH", description = "In the store.")
+        @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
         private String path = "";
 
-        @Option(names = "--node", required = true, paramLabel = "HOST:PORT", description = "Gives the snapshot.")
+        @Option(names = "--node", required = true, paramLabel = "HOST:PORT", description = "The data node to back up.")
         private String node = "";
 
-        @Option(names = "--master", required = true, paramLabel = "HOST:PORT", description = "Says what it must hold.")
+        @Option(names = "--master", required = true, paramLabel = "HOST:PORT", description = "The master, whose current offset the node must reach first.")
         private String master = "";
 
         @Option(
                 names = "--password-file",
                 required = true,
                 paramLabel = "FILE",
-                description = "Those of the user replicaset:backup, one a line.")
+                description = "Passwords of the user replicaset:backup, one per line.")
         private Path passwordFile = Path.of("");
 
-        @Option(names = "--tls", paramLabel = "FOLDER", description = "Has tls.crt, tls.key and ca.crt of the nodes.")
+        @Option(names = "--tls", paramLabel = "FOLDER", description = "A directory with the nodes' tls.crt, tls.key and ca.crt.")
         private @Nullable Path tls;
 
-        @Option(names = "--discard", paramLabel = "PATH", description = "Of an earlier attempt; is removed first.")
+        @Option(names = "--discard", paramLabel = "PATH", description = "A file from an earlier attempt, to remove first.")
         private List<String> discarded = new ArrayList<>();
 
         @Override
@@ -103,7 +103,7 @@ public final class TransferCommand {
                     archive.remove(earlier);
                 } catch (IOException refused) {
                     // Credentials without delete permission are good practice, and must not fail the backup.
-                    spec.commandLine().getOut().println("An earlier attempt stays: " + PlainReason.of(refused));
+                    spec.commandLine().getOut().println("Cannot remove the files of an earlier attempt: " + PlainReason.of(refused));
                 }
             }
             return source.saveTo(archive, path).line();
@@ -130,29 +130,29 @@ public final class TransferCommand {
         }
     }
 
-    @Command(name = "restore", description = "Puts a backup into the folder of a node that has never run.")
+    @Command(name = "restore", description = "Restores a backup to the data directory of a node that has never run.")
     static final class Restore extends Transfer {
-        @Option(names = "--path", required = true, paramLabel = "PATH", description = "In the store.")
+        @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
         private String path = "";
 
-        @Option(names = "--sha256", paramLabel = "HEX", description = "Default: that in PATH.sha256.")
+        @Option(names = "--sha256", paramLabel = "HEX", description = "The expected checksum. Default: read from PATH.sha256.")
         private @Nullable String sha256;
 
-        @Option(names = "--into", required = true, paramLabel = "FOLDER", description = "The node's dir.")
+        @Option(names = "--into", required = true, paramLabel = "FOLDER", description = "The node's data directory.")
         private Path into = Path.of("");
 
         @Override
         String run() throws IOException {
             // Check before opening the store, whose Secret may have been deleted since the restore.
             return RestoreToDisk.isDone(into)
-                    ? "The backup was restored before"
+                    ? "The backup was already restored"
                     : RestoreToDisk.seed(store.open(), path, Optional.ofNullable(sha256), into);
         }
     }
 
     @Command(name = "remove", description = "Removes backups from a store.")
     static final class Remove extends Transfer {
-        @Option(names = "--path", required = true, paramLabel = "PATH", description = "In the store.")
+        @Option(names = "--path", required = true, paramLabel = "PATH", description = "The backup's path in the store.")
         private List<String> paths = new ArrayList<>();
 
         @Override
