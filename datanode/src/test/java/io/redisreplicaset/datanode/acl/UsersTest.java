@@ -162,7 +162,7 @@ final class UsersTest {
 
         assertThatExceptionOfType(RuleException.class)
                 .isThrownBy(() -> users.set("bob", pattern, 6000))
-                .withMessageStartingWith("users and their rules may take 6000 bytes on a node of this size");
+                .withMessageStartingWith("ACL users and rules are limited to 6000 bytes on a node of this size");
         assertThat(users.find("bob")).isNull();
 
         users.set("ann", List.of("resetkeys"), 0);

@@ -68,7 +68,7 @@ final class SettingsBuilderTest {
     void says_what_it_lacks_where_a_line_asks_for_it() {
         assertThatThrownBy(() -> with("cluster-enabled yes")).hasMessageEndingWith("this node has no cluster mode");
         assertThatThrownBy(() -> with("syslog-enabled yes")).hasMessageEndingWith("no syslog, use logfile");
-        assertThatThrownBy(() -> with("loadmodule /x.so")).hasMessageEndingWith("this node loads no modules");
+        assertThatThrownBy(() -> with("loadmodule /x.so")).hasMessageEndingWith("modules are not supported");
     }
 
     @Test

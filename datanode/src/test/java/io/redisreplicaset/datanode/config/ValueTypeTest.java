@@ -98,7 +98,7 @@ final class ValueTypeTest {
 
     @Test
     void a_number_that_has_no_choice_is_named() {
-        refuses(new ValueType.Memory(0, 0), "100mb", "this release takes no other value than 0");
+        refuses(new ValueType.Memory(0, 0), "100mb", "this release supports only 0, got 104857600");
     }
 
     @Test

@@ -172,9 +172,9 @@ final class AdmissionTest {
         node.surroundings.isMember = true;
 
         assertThat(client.send("AUTH replicaset HELLO-1 short"))
-                .isEqualTo("-ERR AUTH replicaset HELLO-1: wanted a nonce of 32 hex digits, got another word");
+                .isEqualTo("-ERR AUTH replicaset HELLO-1: the nonce must be 32 hex digits");
         assertThat(client.send("AUTH replicaset my password"))
-                .isEqualTo("-ERR AUTH replicaset: wanted HELLO-1 or PROOF-1, got another word");
+                .isEqualTo("-ERR AUTH replicaset: expected HELLO-1 or PROOF-1 after the user name");
         assertThat(client.send("AUTH other HELLO-1 short")).isEqualTo("-ERR syntax error");
     }
 
@@ -186,8 +186,7 @@ final class AdmissionTest {
 
     @Test
     void no_client_publishes_where_the_master_marks_its_epochs() {
-        String refusal = "-ERR Channel __replicaset__:epoch belongs to the set: only its master marks epochs there, and"
-                + " no client publishes to it";
+        String refusal = "-ERR Channel __replicaset__:epoch is reserved for the epoch markers of a replica" + " set. Clients cannot publish to it";
 
         assertThat(client.send("PUBLISH __replicaset__:epoch forged")).isEqualTo(refusal);
         assertThat(client.sendTogether("MULTI", "PUBLISH __replicaset__:epoch forged", "EXEC"))

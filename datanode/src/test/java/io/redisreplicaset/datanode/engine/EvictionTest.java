@@ -312,7 +312,7 @@ final class EvictionTest {
             ClientUnderTest writer = EngineUnderTest.on(memory).client();
 
             assertThat(writer.send("SETRANGE large 100000000 x"))
-                    .isEqualTo("-OOM the system grants this node no memory for the command. Delete keys, or raise the"
+                    .isEqualTo("-OOM memory allocation for the command failed. Delete keys, or raise the"
                             + " memory limit (spec.resources.limits.memory in Kubernetes)");
             assertThat(writer.send("SET small x")).isEqualTo("+OK");
         }

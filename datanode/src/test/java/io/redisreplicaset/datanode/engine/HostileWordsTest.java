@@ -26,7 +26,7 @@ final class HostileWordsTest {
 
         assertThat(Request.of(huge).text(0).length()).isEqualTo(65_536);
         assertThat(client.send("CONFIG SET requirepass " + huge))
-                .isEqualTo("-ERR an option, id or name may have 65536 bytes, got 100000");
+                .isEqualTo("-ERR an option, id or name may have at most 65536 bytes, got 100000");
         assertThat(client.send("SET " + huge + " " + huge)).isEqualTo("+OK");
     }
 

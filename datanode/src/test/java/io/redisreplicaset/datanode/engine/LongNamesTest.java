@@ -30,7 +30,7 @@ final class LongNamesTest {
 
     @Test
     void no_command_and_no_script_makes_a_key_whose_name_is_too_long() {
-        String refusal = "the name of a key may have 65536 bytes on a node of this size, got 65537";
+        String refusal = "key length is limited to 65536 bytes on a node of this size, got 65537";
 
         assertThat(client.send("SET " + LONGEST + " 1")).isEqualTo("+OK");
         assertThat(client.send("MSET a 1 y" + LONGEST + " 1")).isEqualTo("-ERR " + refusal);

@@ -15,7 +15,7 @@ final class MemoryCeilingTest {
     private static final MemoryBudget POD =
             new MemoryBudget(120 * MB, true, 32 * MB, 28 * MB, 18 * MB, 12 * MB, 12 * MB);
 
-    private static final String REFUSAL = "OOM the system grants this node no memory";
+    private static final String REFUSAL = "OOM memory allocation for the command failed";
 
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();

@@ -254,7 +254,7 @@ final class ScriptsTest {
         node.surroundings.verdict = new WriteVerdict.Refuse("READONLY it is the set's");
         assertThat(eval("return redis.call('SET','a','1')")).startsWith("-READONLY it is the set's");
         node.surroundings.verdict = new WriteVerdict.Park();
-        assertThat(eval("return redis.call('SET','a','1')")).startsWith("-ERR The set holds writes back for a moment");
+        assertThat(eval("return redis.call('SET','a','1')")).startsWith("-ERR Writes are briefly paused on this node");
         assertThat(eval("return redis.call('GET','a')")).isEqualTo("nil");
     }
 
@@ -363,7 +363,7 @@ final class ScriptsTest {
         node.core.memoryUse().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         node.history();
 
-        assertThat(eval(script)).startsWith("-OOM one script or transaction changes more than");
+        assertThat(eval(script)).startsWith("-OOM the changes of this script or transaction are too large");
 
         assertThat(node.history()).contains("MULTI").endsWith("EXEC").hasSizeLessThan(10_000);
         assertThat(client.send("SET k v")).isEqualTo("+OK");
@@ -378,7 +378,7 @@ final class ScriptsTest {
         String answer = client.send("EXEC");
         node.turn();
 
-        assertThat(answer + client.received()).contains("-OOM one script or transaction changes more than");
+        assertThat(answer + client.received()).contains("-OOM the changes of this script or transaction are too large");
     }
 
     @Test

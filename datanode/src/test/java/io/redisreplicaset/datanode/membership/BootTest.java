@@ -150,9 +150,9 @@ final class BootTest {
         node.fence(4);
 
         assertThat(error(node.node.commands().promote(SET, 4, COORDINATOR, 2, THREE_VOTERS)))
-                .isEqualTo("ERR This node has stopped, and its process is about to end");
+                .isEqualTo("ERR This node is shutting down");
         assertThat(error(node.node.commands().follow(SET, 4, "10.0.0.9", 6379)))
-                .isEqualTo("ERR This node has stopped, and its process is about to end");
+                .isEqualTo("ERR This node is shutting down");
         assertThat(node.node.replica().ack()).isEmpty();
     }
 
@@ -255,7 +255,7 @@ final class BootTest {
         Optional<NodeMeta> foreign = Optional.of(NodeMeta.ofNewDisk("other", SELF));
 
         assertThatThrownBy(() -> NodeUnderTest.restarted(foreign, LoadedHistory.nothing()))
-                .hasMessage("setId of node.meta: wanted 'set-1' (the configuration), got 'other'");
+                .hasMessage("setId of node.meta: expected 'set-1' (the configuration), got 'other'");
         assertThatThrownBy(() -> NodeUnderTest.restarted(
                         Optional.empty(), loaded(new HistoryMarker("other", 3, THREE_VOTERS, 2, 1), 120)))
                 .hasMessageContaining("setId of the data");

@@ -29,7 +29,7 @@ final class EpochStepTest {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         assertThat(error(master.node.commands().fence(SET, FAR, COORDINATOR, master.now)))
-                .isEqualTo("EPOCHJUMP epoch: wanted at most 1000000001, got " + FAR);
+                .isEqualTo("EPOCHJUMP epoch: expected at most 1000000001, got " + FAR);
 
         assertThat(master.writesAreOpen()).isTrue();
         goesOn(master, 2);
@@ -92,6 +92,6 @@ final class EpochStepTest {
                 Optional.of(new HistoryMarker(SET, FAR, THREE_VOTERS, 2, 1)), Optional.empty(), 100, false);
 
         assertThatThrownBy(() -> NodeUnderTest.restarted(Optional.empty(), loaded))
-                .hasMessage("epoch of the data: wanted at most 1000000000, got " + FAR);
+                .hasMessage("epoch of the data: expected at most 1000000000, got " + FAR);
     }
 }

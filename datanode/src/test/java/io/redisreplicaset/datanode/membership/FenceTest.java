@@ -173,9 +173,9 @@ final class FenceTest {
         assertThat(error(node.commands().fence("other", 1, COORDINATOR, 0)))
                 .isEqualTo("WRONGSET This node belongs to set 'set-1'");
         assertThat(error(node.commands().fence(SET, 0, COORDINATOR, 0)))
-                .isEqualTo("ERR epoch: wanted a whole number from 1 up, got 0");
+                .isEqualTo("ERR epoch: expected an integer from 1 up, got 0");
         assertThat(error(node.commands().fence(SET, 1, "a b", 0)))
-                .isEqualTo("ERR coordinator: wanted 1 to 128 printable characters without spaces, got 'a b'");
+                .isEqualTo("ERR coordinator: expected 1 to 128 printable characters without spaces, got 'a b'");
     }
 
     @Test

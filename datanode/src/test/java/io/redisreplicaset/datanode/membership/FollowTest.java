@@ -63,7 +63,7 @@ final class FollowTest {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(3);
 
         assertThat(error(master.node.commands().follow(SET, 3, "10.0.0.9", 6379)))
-                .isEqualTo("ERR This node is the master of epoch 3; only a later epoch makes it follow");
+                .isEqualTo("ERR This node is the master of epoch 3; FOLLOW requires a later epoch");
     }
 
     @Test
@@ -126,8 +126,8 @@ final class FollowTest {
         NodeMembership node = NodeUnderTest.async().node;
 
         assertThat(error(node.commands().follow(SET, 3, "10.0.0.8", 0)))
-                .isEqualTo("ERR port: wanted 1 to 65535, got 0");
-        assertThat(error(node.commands().follow(SET, 3, "", 1))).startsWith("ERR host: wanted 1 to 255 printable");
+                .isEqualTo("ERR port: expected 1 to 65535, got 0");
+        assertThat(error(node.commands().follow(SET, 3, "", 1))).startsWith("ERR host: expected 1 to 255 printable");
     }
 
     @Test
@@ -186,7 +186,7 @@ final class FollowTest {
         node.carryOut(node.node.replica().markerApplied(new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1), 100));
 
         assertThatThrownBy(() -> node.node.replica().markerApplied(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1), 200))
-                .hasMessage("marker at offset 200: wanted an epoch of at least 3, got 2");
+                .hasMessage("marker at offset 200: expected an epoch of at least 3, got 2");
         assertThatThrownBy(
                         () -> node.node.replica().markerApplied(new HistoryMarker("other", 4, THREE_VOTERS, 2, 1), 200))
                 .hasMessageContaining("setId of the marker");

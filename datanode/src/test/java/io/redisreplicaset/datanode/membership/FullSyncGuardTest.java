@@ -74,13 +74,13 @@ final class FullSyncGuardTest {
         List<String> good = replica(7, 1, true).toArguments();
 
         assertThatThrownBy(() -> ReplicaHello.parse(good.subList(0, 6)))
-                .hasMessageContaining("wanted 'setId epoch nodeId historyEpoch rootEpoch data|empty name', got 6");
+                .hasMessageContaining("expected 'setId epoch nodeId historyEpoch rootEpoch data|empty name', got 6");
         assertThatThrownBy(() -> ReplicaHello.parse(replaced(good, 5, "full")))
-                .hasMessage("REPLCONF replicaset: wanted 'data' or 'empty', got 'full'");
+                .hasMessage("REPLCONF replicaset: expected 'data' or 'empty', got 'full'");
         assertThatThrownBy(() -> ReplicaHello.parse(replaced(good, 3, "-1")))
-                .hasMessage("REPLCONF replicaset: historyEpoch: wanted a whole number from 0 up, got '-1'");
+                .hasMessage("REPLCONF replicaset: historyEpoch: expected an integer from 0 up, got '-1'");
         assertThatThrownBy(() -> ReplicaHello.parse(replaced(good, 1, "0")))
-                .hasMessage("epoch: wanted a whole number from 1 up, got 0");
+                .hasMessage("epoch: expected an integer from 1 up, got 0");
     }
 
     private static List<String> replaced(List<String> arguments, int index, String value) {

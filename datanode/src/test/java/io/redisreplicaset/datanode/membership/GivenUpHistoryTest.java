@@ -119,7 +119,7 @@ final class GivenUpHistoryTest {
         replica.node.replica().requireContinuedBy(THIRD);
         assertThatThrownBy(
                         () -> replica.node.replica().requireContinuedBy(new HistoryMarker(SET, 2, THREE_VOTERS, 2, 1)))
-                .hasMessageContaining("wanted an epoch of at least 3, got 2");
+                .hasMessageContaining("expected an epoch of at least 3, got 2");
         assertThatThrownBy(() ->
                         replica.node.replica().requireContinuedBy(new HistoryMarker("other", 4, THREE_VOTERS, 2, 1)))
                 .hasMessageContaining("setId of the marker");

@@ -21,16 +21,16 @@ final class HistoryMarkerTest {
 
     @Test
     void names_what_was_wanted_and_what_was_found() {
-        assertRefused("", "marker: wanted 'setId epoch voters writeQuorum rootEpoch', got ''");
+        assertRefused("", "marker: expected 'setId epoch voters writeQuorum rootEpoch', got ''");
         assertRefused(
-                TEXT + " more", "marker: wanted 'setId epoch voters writeQuorum rootEpoch', got '" + TEXT + " more'");
-        assertRefused(TEXT.replace(" 7 ", " x "), "marker: epoch: wanted a whole number, got 'x'");
-        assertRefused(TEXT.replace(" 7 ", " 0 "), "epoch: wanted a whole number from 1 up, got 0");
-        assertRefused(TEXT.replace(" 2 3", " 3 3"), "writeQuorum: wanted 1 to 2 (the voters), got 3");
-        assertRefused(TEXT.replace(" 2 3", " 2 8"), "rootEpoch: wanted 1 to 7 (the epoch), got 8");
-        assertRefused(TEXT.replace(ONE, "1"), "nodeId: wanted 40 lower-case hex digits, got '1'");
-        assertRefused(TEXT.replace(ONE, SELF), "voters: wanted each node id once, got [" + SELF + ", " + SELF + "]");
-        assertRefused(TEXT.replace("set-1", "s/t"), "setId: wanted 1 to 64 characters of A-Z a-z 0-9 -, got 's/t'");
+                TEXT + " more", "marker: expected 'setId epoch voters writeQuorum rootEpoch', got '" + TEXT + " more'");
+        assertRefused(TEXT.replace(" 7 ", " x "), "marker: epoch: expected an integer, got 'x'");
+        assertRefused(TEXT.replace(" 7 ", " 0 "), "epoch: expected an integer from 1 up, got 0");
+        assertRefused(TEXT.replace(" 2 3", " 3 3"), "writeQuorum: expected 1 to 2 (the voters), got 3");
+        assertRefused(TEXT.replace(" 2 3", " 2 8"), "rootEpoch: expected 1 to 7 (the epoch), got 8");
+        assertRefused(TEXT.replace(ONE, "1"), "nodeId: expected 40 lower-case hex digits, got '1'");
+        assertRefused(TEXT.replace(ONE, SELF), "voters: expected each node id once, got [" + SELF + ", " + SELF + "]");
+        assertRefused(TEXT.replace("set-1", "s/t"), "setId: expected 1 to 64 characters of A-Z a-z 0-9 -, got 's/t'");
     }
 
     private static void assertRefused(String text, String message) {

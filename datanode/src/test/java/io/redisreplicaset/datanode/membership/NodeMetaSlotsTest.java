@@ -97,6 +97,6 @@ final class NodeMetaSlotsTest {
 
         assertThatThrownBy(this::newest).isInstanceOf(MalformedNodeMetaException.class);
         assertThatThrownBy(() -> NodeMetaSlots.read(new byte[100]))
-                .hasMessage("node.meta line 1: wanted a file of 8192 bytes, got '100 bytes'");
+                .hasMessage("node.meta line 1: expected a file of 8192 bytes, got '100 bytes'");
     }
 }

@@ -67,35 +67,35 @@ final class NodeMetaTest {
     @Test
     void names_line_wanted_and_got() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("promised-epoch=7", "promised-epoch=-1")))
-                .hasMessage("node.meta line 5: wanted promised-epoch = a whole number from 0 up, got '-1'");
+                .hasMessage("node.meta line 5: expected promised-epoch = an integer from 0 up, got '-1'");
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("format=2", "format=1")))
-                .hasMessage("node.meta line 1: wanted format = 2, got '1'");
+                .hasMessage("node.meta line 1: expected format = 2, got '1'");
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("upstream=7 10.0.0.3 6379", "upstream=7 10.0.0.3")))
-                .hasMessage("node.meta line 7: wanted upstream = 'epoch host port', got '7 10.0.0.3'");
+                .hasMessage("node.meta line 7: expected upstream = 'epoch host port', got '7 10.0.0.3'");
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("upstream=7 10.0.0.3 6379", "upstream=7 10.0.0.3 99999")))
-                .hasMessage("node.meta line 7: wanted upstream = 'epoch host port', got '7 10.0.0.3 99999'");
+                .hasMessage("node.meta line 7: expected upstream = 'epoch host port', got '7 10.0.0.3 99999'");
     }
 
     @Test
     void refuses_a_key_that_it_does_not_know_since_it_may_be_a_promise() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("format=2", "format=2\nlease=9")))
-                .hasMessage("node.meta line 2: wanted a known key, '=' and a value, got 'lease=9'");
+                .hasMessage("node.meta line 2: expected a known key, '=' and a value, got 'lease=9'");
     }
 
     @Test
     void refuses_a_key_twice_and_a_key_missing() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("format=2", "format=2\nformat=2")))
-                .hasMessage("node.meta line 2: wanted 'format' once, got 'format=2'");
+                .hasMessage("node.meta line 2: expected 'format' once, got 'format=2'");
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("promised-to=operator/1\n", "")))
-                .hasMessageContaining("wanted a line 'promised-to=…' above the checksum, got 'none'");
+                .hasMessageContaining("expected a line 'promised-to=…' above the checksum, got 'none'");
     }
 
     @Test
     void refuses_ids_that_are_none() {
         assertThatThrownBy(() -> NodeMetaText.parse(withLine("set-id=set-1", "set-id=a b")))
-                .hasMessageContaining("setId: wanted 1 to 64 characters of A-Z a-z 0-9 -, got 'a b'");
+                .hasMessageContaining("setId: expected 1 to 64 characters of A-Z a-z 0-9 -, got 'a b'");
         assertThatThrownBy(() -> NodeMeta.ofNewDisk("set-1", "short"))
-                .hasMessage("nodeId: wanted 40 lower-case hex digits, got 'short'");
+                .hasMessage("nodeId: expected 40 lower-case hex digits, got 'short'");
     }
 
     /// The full meta's text with one line replaced and the checksum made good again.

@@ -142,7 +142,7 @@ final class PromoteTest {
         node.fence(1);
 
         assertThat(error(node.node.commands().promote(SET, 1, COORDINATOR, 2, List.of(ONE, TWO))))
-                .startsWith("ERR voters: wanted this node's id " + SELF);
+                .startsWith("ERR voters: expected this node's id " + SELF);
     }
 
     @Test
@@ -151,7 +151,7 @@ final class PromoteTest {
         node.fence(1);
 
         assertThat(error(node.node.commands().promote(SET, 1, COORDINATOR, 4, THREE_VOTERS)))
-                .isEqualTo("ERR writeQuorum: wanted 1 to 3 (the voters), got 4");
+                .isEqualTo("ERR writeQuorum: expected 1 to 3 (the voters), got 4");
         assertThat(node.status().role()).isEqualTo(Role.FENCED);
         node.promote(1);
         assertThat(node.status().role()).isEqualTo(Role.MASTER);

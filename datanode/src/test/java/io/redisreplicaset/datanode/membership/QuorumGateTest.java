@@ -141,7 +141,7 @@ final class QuorumGateTest {
         QuorumGate gate = gate(2);
 
         assertThatThrownBy(() -> gate.acked(ONE, 7, 201))
-                .hasMessage("ack of epoch 7 from " + ONE + ": wanted an offset of at most 200, got 201");
+                .hasMessage("ack of epoch 7 from " + ONE + ": expected an offset of at most 200, got 201");
     }
 
     @Test

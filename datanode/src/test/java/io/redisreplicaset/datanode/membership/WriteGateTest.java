@@ -235,9 +235,9 @@ final class WriteGateTest {
         NodeUnderTest master = NodeUnderTest.async().asMasterOf(1);
 
         assertThat(error(master.node.commands().pause(SET, 60_001, master.now)))
-                .isEqualTo("ERR millis: wanted 0 to 60000, got 60001");
+                .isEqualTo("ERR millis: expected 0 to 60000, got 60001");
         assertThat(error(master.node.commands().pause(SET, -1, master.now)))
-                .isEqualTo("ERR millis: wanted 0 to 60000, got -1");
+                .isEqualTo("ERR millis: expected 0 to 60000, got -1");
         assertThat(error(master.node.commands().pause("other", 1, master.now))).startsWith("WRONGSET");
     }
 
@@ -247,9 +247,9 @@ final class WriteGateTest {
         PeerAddress twice = new PeerAddress("cache-1", "10.0.0.1", 6379);
 
         assertThat(error(node.commands().peers(SET, java.util.Collections.nCopies(64, twice))))
-                .isEqualTo("ERR peers: wanted at most 63, got 64");
+                .isEqualTo("ERR peers: expected at most 63, got 64");
         assertThat(error(node.commands().peers(SET, List.of(twice, twice))))
-                .startsWith("ERR peers: wanted each name once");
+                .startsWith("ERR peers: expected each name once");
         assertThat(error(node.commands().peers("other", List.of()))).startsWith("WRONGSET");
     }
 

@@ -99,23 +99,23 @@ final class ReplicationHistoryTest {
     @Test
     void a_second_offset_stands_beside_a_second_id_only() {
         assertThatThrownBy(() -> new ReplicationHistory(OURS, Optional.empty(), 5))
-                .hasMessage("second offset: wanted -1, got 5");
+                .hasMessage("second offset: expected -1, got 5");
         assertThatThrownBy(() -> new ReplicationHistory(OURS, Optional.of(BEFORE), -1))
-                .hasMessage("second offset: wanted 1 or more, got -1");
+                .hasMessage("second offset: expected 1 or more, got -1");
     }
 
     @Test
     void an_id_is_forty_hex_digits_in_either_case() {
         assertThat(new ReplicationId("AB".repeat(20)).hex()).isEqualTo("ab".repeat(20));
         assertThatThrownBy(() -> new ReplicationId("xyz"))
-                .hasMessage("replication id: wanted 40 hex digits, got 'xyz'");
+                .hasMessage("replication id: expected 40 hex digits, got 'xyz'");
         assertThatThrownBy(() -> new ReplicationId("g".repeat(40))).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void a_backlog_range_cannot_be_inside_out() {
         assertThatThrownBy(() -> new BacklogRange(10, 8))
-                .hasMessage("backlog range: wanted 1 <= first <= end + 1, got first 10, end 8");
+                .hasMessage("backlog range: expected 1 <= first <= end + 1, got first 10, end 8");
         assertThatThrownBy(() -> new BacklogRange(0, 8)).isInstanceOf(IllegalArgumentException.class);
     }
 

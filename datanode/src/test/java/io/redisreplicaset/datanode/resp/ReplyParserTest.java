@@ -165,7 +165,7 @@ final class ReplyParserTest {
                 .hasMessage("expected a whole number, got 'ten'");
         assertThatThrownBy(() -> new ReplyParserTest().read("#yes\r\n")).hasMessage("expected #t or #f, got #yes");
         assertThatThrownBy(() -> new ReplyParserTest().read("_no\r\n"))
-                .hasMessage("expected nothing behind '_', got 'no'");
+                .hasMessage("expected nothing after '_', got 'no'");
         assertThatThrownBy(() -> new ReplyParserTest().read("=3\r\ntxt\r\n"))
                 .hasMessage("expected a kind and ':' before the text, got 'txt'");
         assertThatThrownBy(() -> new ReplyParserTest().read("+a\rb\r\n")).hasMessage("a line has CR without LF");

@@ -187,8 +187,8 @@ final class RespWriterTest {
 
         assertThatThrownBy(() -> bounded.bulk(new byte[80]))
                 .isInstanceOf(RespOverflowException.class)
-                .hasMessageStartingWith("wanted ")
-                .hasMessageEndingWith(" bytes, may have 100");
+                .hasMessageStartingWith("the reply needs ")
+                .hasMessageEndingWith(" bytes, but the limit is 100");
 
         bounded.truncate(mark);
         bounded.ok();

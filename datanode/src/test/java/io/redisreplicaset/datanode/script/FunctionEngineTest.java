@@ -94,7 +94,7 @@ final class FunctionEngineTest {
             })
     void what_a_library_keeps_counts_and_has_a_limit(String body) {
         assertThatThrownBy(() -> load("a", body))
-                .hasMessageStartingWith("OOM functions may take 1048576 bytes of this process");
+                .hasMessageStartingWith("OOM function libraries are limited to 1048576 bytes");
 
         assertThat(libraries.functionCount()).isZero();
         assertThat(libraries.heapBytes()).isZero();

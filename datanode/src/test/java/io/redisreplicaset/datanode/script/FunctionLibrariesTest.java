@@ -52,7 +52,7 @@ final class FunctionLibrariesTest {
         assertThatThrownBy(() -> libraries.add(List.of(library("a", 1, "h"), library("c", 1, "G")), true))
                 .hasMessage("ERR Function G already exists");
         assertThatThrownBy(() -> libraries.add(List.of(library("a", 901, "f")), true))
-                .hasMessageStartingWith("OOM functions may take 1000 bytes of this process");
+                .hasMessageStartingWith("OOM function libraries are limited to 1000 bytes");
 
         assertThat(told()).isEqualTo(before);
     }

@@ -42,7 +42,7 @@ final class SentinelMachineTest {
         sentinel.diskIsFull = true;
 
         assertThat(sentinel.ask(VOTE + "3 " + ONE)).isEqualTo("[0, *, 0]");
-        assertThat(sentinel.ask("failover m")).startsWith("ERR No failover begins");
+        assertThat(sentinel.ask("failover m")).startsWith("ERR Failover not started");
     }
 
     @Test

@@ -54,7 +54,7 @@ final class AclStartupLoaderTest {
                 .withMessageContaining("Duplicate user found");
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of("user ann on"), "aclfile users.acl"))
-                .withMessageContaining("not both");
+                .withMessageContaining("can't be defined both");
         assertThatExceptionOfType(ConfigException.class)
                 .isThrownBy(() -> started(List.of(), "aclfile missing.acl"))
                 .withMessageContaining("missing.acl': No such file or directory");

@@ -24,8 +24,8 @@ final class HungConfigIT {
             assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
                     .isZero();
 
-            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("has not answered for");
-            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("has still not answered");
+            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("disk I/O timed out after");
+            assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR").contains("timed out and is still running");
             assertThat(client.say("PING")).isEqualTo("PONG");
         }
     }

@@ -39,7 +39,7 @@ final class OtherSystemsIT {
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:MallocLimit=1g:oom"))) {
             assertThat(node.exitCode()).as(node.log()).isEqualTo(1);
-            assertThat(node.log()).contains("rrs-node: the system refuses").doesNotContain("Exception");
+            assertThat(node.log()).contains("rrs-node: cannot allocate").doesNotContain("Exception");
         }
     }
 

@@ -85,7 +85,7 @@ final class CutoverTest {
 
         assertThat(cutover.next(new Cutover.Progress(Optional.empty(), 20, 20), true, now))
                 .isEqualTo(WAIT);
-        assertThat(cutover.note()).contains("another history");
+        assertThat(cutover.note()).contains("has diverged");
 
         sourceEndsAt(10);
         assertThat(holding(20)).isEqualTo(FENCE);
@@ -99,7 +99,7 @@ final class CutoverTest {
         cutover.answered(Optional.of("ERR Read-only file system"), info(ID, 20), now);
 
         assertThat(holding(20)).isEqualTo(OPEN);
-        assertThat(cutover.outcome(now)).contains("takes writes again if it restarts", "Read-only file system");
+        assertThat(cutover.outcome(now)).contains("accept writes again if it restarts", "Read-only file system");
     }
 
     @Test
@@ -195,7 +195,7 @@ final class CutoverTest {
         now += 100 * Cutover.HOLD_NANOS;
 
         assertThat(holding(20)).isEqualTo(FENCE);
-        assertThat(cutover.outcome(now)).contains("closed before this attempt").doesNotContain("held for");
+        assertThat(cutover.outcome(now)).contains("blocked before this attempt").doesNotContain("held for");
     }
 
     @Test
@@ -205,7 +205,7 @@ final class CutoverTest {
         sourceEndsAt(10);
 
         assertThat(cutover.stage()).isEqualTo(Stage.FAILED);
-        assertThat(cutover.note()).contains("before 7.0", "unfenced");
+        assertThat(cutover.note()).contains("before Redis 7.0", "unfenced");
         assertThat(cutover.cleanupCommands()).isEmpty();
     }
 

@@ -80,7 +80,7 @@ final class TlsContextTest {
             tls-ca-cert-file     | ''             | wanted a file for checking the certificates
             tls-key-file         | /nowhere       | No such file or directory
             tls-key-file         | /dev/zero      | wanted at most 2097152 bytes
-            tls-key-file         | @authority.key | wanted the key of the certificate, got another one
+            tls-key-file         | @authority.key | the private key does not match the certificate
             tls-key-file         | @node.crt      | wanted a private key in PEM form, got none
             tls-cert-file        | @node.key      | wanted a certificate in PEM form, got none
             tls-client-cert-file | @node.crt      | tls-client-key-file: wanted a file

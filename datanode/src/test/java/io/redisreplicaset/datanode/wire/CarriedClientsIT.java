@@ -205,7 +205,7 @@ final class CarriedClientsIT {
 
             switchOver();
 
-            assertThat(unknown.readText()).startsWith("-READONLY").contains("its user is unknown here");
+            assertThat(unknown.readText()).startsWith("-READONLY").contains("the client's user is unknown");
             assertThat(List.of(ofNode, tracking, unknown)).allMatch(client -> client.isClosedWithin(PATIENCE));
         }
     }
@@ -319,7 +319,7 @@ final class CarriedClientsIT {
             assertThat(ordinary.say(carry)).startsWith("-NOPERM");
 
             assertThat(node.send(carry).everythingWithin(PATIENCE))
-                    .contains("its user is unknown here")
+                    .contains("the client's user is unknown")
                     .endsWith("(closed)");
         }
     }

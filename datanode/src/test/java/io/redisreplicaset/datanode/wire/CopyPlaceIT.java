@@ -124,7 +124,7 @@ final class CopyPlaceIT {
         try (MemberSet set = withFullReplica()) {
             forceFullSync(set.node(0));
             awaitSame(set);
-            set.node(1).process().awaitLog("the copy goes to a file first");
+            set.node(1).process().awaitLog("saving the full sync to disk first");
             assertThat(set.node(1).status("intact")).isEqualTo("1");
         }
     }

@@ -131,7 +131,7 @@ final class FailoverIT {
     void a_master_does_not_follow_its_own_replica_before_that_is_promoted() throws IOException {
         attached(Pairing.REDIS_OF_NODE, (master, replica, toMaster, toReplica) -> {
             master.follow(replica);
-            master.awaitLog("a cycle is not followed");
+            master.awaitLog("refusing a replication cycle");
             assertThat(master.info("master_link_status")).isEqualTo("down");
 
             toReplica.say("REPLICAOF", "NO", "ONE");

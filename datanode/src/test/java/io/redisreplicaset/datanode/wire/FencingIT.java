@@ -72,10 +72,10 @@ final class FencingIT {
             assertThat(node.command("FOLLOW", MemberSet.SET_ID, "2", "127.0.0.1", "1"))
                     .isEqualTo("-STALEEPOCH promised 3 to operator-1");
             assertThat(node.command("PROMOTE", MemberSet.SET_ID, "3", COORDINATOR, "1", "0".repeat(40)))
-                    .startsWith("-ERR voters: wanted this node's id " + node.nodeId());
+                    .startsWith("-ERR voters: expected this node's id " + node.nodeId());
             node.promote(3, COORDINATOR, 1, List.of(node.nodeId()));
             assertThat(node.command("FOLLOW", MemberSet.SET_ID, "3", "127.0.0.1", "1"))
-                    .isEqualTo("-ERR This node is the master of epoch 3; only a later epoch makes it follow");
+                    .isEqualTo("-ERR This node is the master of epoch 3; FOLLOW requires a later epoch");
             // Repeating it on the master that it made is harmless.
             node.promote(3, COORDINATOR, 1, List.of(node.nodeId()));
         }

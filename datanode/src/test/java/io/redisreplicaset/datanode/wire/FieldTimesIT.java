@@ -70,7 +70,7 @@ final class FieldTimesIT {
             replica.awaitSyncedWith(master);
 
             toMaster.say("HSETEX", "h", "EX", "1000", "FIELDS", "1", "b", "2");
-            replica.awaitLog("NOMASTERLINK Fields of hashes expire here");
+            replica.awaitLog("NOMASTERLINK The data has hash fields with TTLs");
             assertThat(toReplica.say("HGET", "h", "a")).isEqualTo(toMaster.say("HGET", "h", "a"));
 
             toMaster.say("HPERSIST", "h", "FIELDS", "1", "b");

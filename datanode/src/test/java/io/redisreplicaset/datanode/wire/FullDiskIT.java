@@ -85,7 +85,7 @@ final class FullDiskIT {
                 assertThat(replica.status("canPromise")).isEqualTo("0");
             }
             assertThat(set.node(2).command("FOLLOW", MemberSet.SET_ID, "2", "127.0.0.1", "1"))
-                    .isEqualTo("-DISKERROR This node follows as told but acks nothing yet,"
+                    .isEqualTo("-DISKERROR This node is replicating but can't acknowledge writes yet,"
                             + " node.meta could not be written: File too large");
 
             set.node(1).process().refuseWrites(false);
@@ -177,7 +177,7 @@ final class FullDiskIT {
                         .loggingTo(directory))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
-                    .contains("rrs-node: can't make " + directory.resolve("kv/node.meta")
+                    .contains("rrs-node: can't create " + directory.resolve("kv/node.meta")
                             + ", which needs 8192 bytes: No space left on device");
         }
         assertThat(Files.exists(directory.resolve("kv/node.meta"))).isFalse();

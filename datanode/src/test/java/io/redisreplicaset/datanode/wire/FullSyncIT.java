@@ -151,7 +151,7 @@ final class FullSyncIT {
                 relay.awaitLog(
                         diskless.equals("yes")
                                 ? "Background RDB transfer started"
-                                : "Full sync by way of a file begins");
+                                : "Starting a disk-based full sync");
                 relay.follow(second);
                 relay.awaitSyncedWith(second);
                 // Its replica has come back by now, and waits.

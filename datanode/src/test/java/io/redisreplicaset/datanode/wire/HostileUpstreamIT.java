@@ -189,7 +189,7 @@ final class HostileUpstreamIT {
     @Test
     void a_continuation_that_nobody_asked_for() throws IOException {
         refuses(
-                "MASTER goes on with a history that was not asked for: +CONTINUE " + ID,
+                "MASTER answered a full sync request with a partial sync: +CONTINUE " + ID,
                 (socket, out) -> handshake(socket, out, "+CONTINUE " + ID + "\r\n"));
     }
 
@@ -269,7 +269,7 @@ final class HostileUpstreamIT {
 
     @Test
     void commands_that_would_steer_the_node() throws IOException {
-        breaksOff("'ERR 'shutdown' can't be a part of the history'", SET + "*1\r\n$8\r\nSHUTDOWN\r\n");
+        breaksOff("'ERR 'shutdown' is not allowed in the replication stream'", SET + "*1\r\n$8\r\nSHUTDOWN\r\n");
     }
 
     @ParameterizedTest
@@ -287,7 +287,7 @@ final class HostileUpstreamIT {
             client.set("mine", "value");
             client.save();
             client.replicaof("127.0.0.1", impostor.port());
-            node.awaitLog("That was not the first failure");
+            node.awaitLog("Replication failed repeatedly");
             if (isPromoted) {
                 client.replicaofNoOne();
             }

@@ -187,7 +187,7 @@ final class LargeDataIT {
             // A request that waits in the socket of a process that stands still.
             Thread follow = Thread.ofVirtual().start(() -> replica.follow(master));
             replica.signal("CONT");
-            master.awaitLog(diskless.equals("yes") ? "Background RDB transfer started" : "Full sync by way of a file");
+            master.awaitLog(diskless.equals("yes") ? "Background RDB transfer started" : "Starting a disk-based full sync");
             replica.signal("STOP");
             master.awaitLog("Disconnecting timedout replica");
             // The master serves as if nothing were.

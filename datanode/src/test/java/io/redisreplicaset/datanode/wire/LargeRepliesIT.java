@@ -87,7 +87,7 @@ final class LargeRepliesIT {
             NodeProcess master = set.node(0).process();
             master.awaitLog("overcoming of output buffer limits");
             assertThat(writer.say("SET", "other", VALUE)).isEqualTo("OK");
-            assertThat(master.log()).doesNotContain("no room for a reply");
+            assertThat(master.log()).doesNotContain("out of buffer memory for a reply");
         } finally {
             deaf.forEach(Wire::close);
         }

@@ -143,7 +143,7 @@ final class LineagesIT {
                 directory.resolve("kv-0"), "--replicaset-id", "other-set", "--replicaset-name", "kv-0"))) {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
-                    .contains("setId of node.meta: wanted 'other-set' (the configuration), got '" + MemberSet.SET_ID
+                    .contains("setId of node.meta: expected 'other-set' (the configuration), got '" + MemberSet.SET_ID
                             + "'");
         }
     }

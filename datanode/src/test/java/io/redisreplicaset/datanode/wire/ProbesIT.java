@@ -55,14 +55,14 @@ final class ProbesIT {
                 Member probed =
                         set.add(directory, "--admin-port", Integer.toString(admin), "--admin-bind", "127.0.0.1")) {
             assertThat(get(admin, "/livez").status).isEqualTo(200);
-            awaitReady(admin, 503, "the node is joining: it waits for its coordinator");
+            awaitReady(admin, 503, "the node is joining: waiting for the coordinator to assign a role");
             set.elect(1, 0);
             awaitReady(admin, 200, "replica");
             set.node(0).process().killAtOnce();
             awaitReady(admin, 503, "the link to the upstream is down");
             assertThat(get(admin, "/livez").status).isEqualTo(200);
             probed.fence(2, MemberSet.COORDINATOR);
-            awaitReady(admin, 503, "a later epoch was promised: the node waits for its coordinator");
+            awaitReady(admin, 503, "an election has started a later epoch: waiting for the coordinator to assign a role");
             assertThat(get(admin, "/metrics").body)
                     .contains("rrs_node_epoch", "rrs_node_promised_epoch 2", "rrs_node_replication_offset");
         }

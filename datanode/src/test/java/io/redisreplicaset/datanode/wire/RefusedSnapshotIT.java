@@ -35,7 +35,7 @@ final class RefusedSnapshotIT {
                     .filter(each -> each.contains("Internal error in RDB from MASTER"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(line).contains("wanted a database from 0 to 8 (`databases`), got database 9");
+            assertThat(line).contains("expected a database from 0 to 8 (`databases`), got database 9");
             // The line is logged a moment before the load is over; what is answered after it is the old data.
             assertThat(Awaitility.await()
                             .atMost(Duration.ofSeconds(10))

@@ -27,11 +27,11 @@ final class ReplicaCycleIT {
             toA.say("CLIENT", "KILL", "TYPE", "master");
             master.awaitInfo("sync_partial_ok", "1");
             a.awaitSyncedWith(master);
-            assertThat(a.log()).doesNotContain("a cycle");
+            assertThat(a.log()).doesNotContain(" cycle");
 
             a.follow(c);
 
-            a.awaitLog("a cycle is not followed");
+            a.awaitLog("refusing a replication cycle");
             a.awaitInfo("master_link_status", "down");
             toC.say("REPLICAOF", "NO", "ONE");
             toC.say("SET", "key", "value");

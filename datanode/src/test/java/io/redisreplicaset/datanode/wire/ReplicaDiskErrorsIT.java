@@ -32,7 +32,7 @@ final class ReplicaDiskErrorsIT {
             toMaster.say("INCR", "count");
 
             assertThat(toMaster.say("WAIT", "1", "200")).isEqualTo("0");
-            replica.awaitLog("Nothing from MASTER is applied");
+            replica.awaitLog("Pausing replication from MASTER");
             assertThat(toReplica.say("GET", "count")).isEqualTo("1");
             toMaster.say("CONFIG", "SET", "min-replicas-to-write", "1", "min-replicas-max-lag", "2");
             master.awaitInfo("min_slaves_good_slaves", "0");

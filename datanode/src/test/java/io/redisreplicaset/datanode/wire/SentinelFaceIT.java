@@ -155,7 +155,7 @@ final class SentinelFaceIT {
                 node.say("ACL", "SETUSER", "default", "+sentinel");
                 assertThat(sentinel.say("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "kv"))
                         .contains(String.valueOf(set.node(0).port()));
-                assertThat(sentinel.say("SENTINEL", "FAILOVER", "kv")).contains("only tells");
+                assertThat(sentinel.say("SENTINEL", "FAILOVER", "kv")).contains("only Sentinel discovery");
             }
         }
     }
@@ -169,7 +169,7 @@ final class SentinelFaceIT {
                 wire.say("AUTH", PASSWORD);
                 assertThat(wire.say("GET", "key")).contains("unknown command");
                 assertThat(wire.say("SENTINEL", "IS-MASTER-DOWN-BY-ADDR", "127.0.0.1", "1", "1", "*"))
-                        .contains("only tells");
+                        .contains("only Sentinel discovery");
                 wire.say("SUBSCRIBE", "+switch-master");
                 assertThat(ask(set.node(0).port(), "PUBLISH", "+switch-master", "forged"))
                         .isEqualTo("0");

@@ -128,8 +128,7 @@ final class SetUserIT {
             assertThat(node.exitCode()).isEqualTo(1);
             assertThat(node.log())
                     .contains(
-                            "replicaset-password-file: a member of a set (replicaset-id) needs a file with the password"
-                                    + " that its coordinator and its peers log in with, got none");
+                            "replicaset-password-file: required with replicaset-id. Set it to a file with the" + " password that the coordinator and peers log in with");
         }
     }
 

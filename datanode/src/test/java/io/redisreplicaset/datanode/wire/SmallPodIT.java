@@ -63,7 +63,7 @@ final class SmallPodIT {
     @Test
     void a_script_that_changes_all_that_it_may_is_replicated() throws IOException {
         String script = "local v = string.rep('x', 100000) for i = 1, 1000 do redis.call('SET', i, v) end";
-        assertReplicated(client -> assertThat(client.say("EVAL", script, "0")).startsWith("-OOM one script"));
+        assertReplicated(client -> assertThat(client.say("EVAL", script, "0")).startsWith("-OOM the changes of this script"));
     }
 
     @Test
@@ -74,7 +74,7 @@ final class SmallPodIT {
             for (int i = 0; i < 200; i++) {
                 client.say("SET", "key", value);
             }
-            assertThat(client.say("EXEC")).startsWith("-OOM one script");
+            assertThat(client.say("EXEC")).startsWith("-OOM the changes of this script");
             assertThat(client.say("DBSIZE")).isEqualTo("0");
         });
     }
@@ -126,14 +126,14 @@ final class SmallPodIT {
 
         assertReplicated(client -> {
             assertThat(client.say("XADD", "stream", "1-1", "field", element + element))
-                    .startsWith("-OOM 'xadd' may bring");
+                    .startsWith("-OOM 'xadd' is limited to");
             assertThat(client.say("XADD", "stream", "1-1", "field", element)).isEqualTo("1-1");
         });
     }
 
     @ParameterizedTest
     @CsvSource({
-        "SUBSCRIBE,-OOM 'subscribe' may bring",
+        "SUBSCRIBE,-OOM 'subscribe' is limited to",
         "ACL SETUSER user,-ERR an option",
         "INCRBYFLOAT key,-ERR value is not"
     })
@@ -186,7 +186,7 @@ final class SmallPodIT {
 
     @Test
     void users_are_refused_before_their_rules_fill_the_heap() throws IOException {
-        String refusal = "-ERR users and their rules may take";
+        String refusal = "-ERR ACL users and rules are limited to";
         try (NodeProcess node = node("node");
                 Wire client = node.wire()) {
             assertThat(client.say(("ACL SETUSER many" + " ()".repeat(300_000)).split(" ", -1)))

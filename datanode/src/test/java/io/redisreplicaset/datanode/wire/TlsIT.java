@@ -138,7 +138,7 @@ final class TlsIT {
         assertThat(node.server.log())
                 .as("the client has not waited for deadlines")
                 .doesNotContain("within 10 seconds");
-        node.server.awaitLog("while others wait for theirs");
+        node.server.awaitLog("while other connections are waiting");
         stalled.forEach(Wire::close);
         assertThat(Integer.parseInt(node.server.info("maxclients"))).isBetween(1000, 1300);
         assertThat(node.say("CONFIG", "SET", "maxclients", "2000"))
@@ -167,7 +167,7 @@ final class TlsIT {
                     })
                     .isInstanceOf(IOException.class);
 
-            node.server.awaitLog("answers of TLS itself");
+            node.server.awaitLog("TLS protocol records are queued");
             for (int i = 0; i < 800; i++) {
                 assertThat(late.readText()).contains(message);
             }
@@ -218,7 +218,7 @@ final class TlsIT {
 
         node.say("REPLICAOF", "127.0.0.1", Integer.toString(impostor.tlsPort));
 
-        node.server.awaitLog("No TLS with 127.0.0.1:" + impostor.tlsPort);
+        node.server.awaitLog("TLS failed with 127.0.0.1:" + impostor.tlsPort);
         assertThat(node.server.info("master_link_status")).isEqualTo("down");
     }
 
@@ -244,7 +244,7 @@ final class TlsIT {
             assertThat(open.say("PING")).isEqualTo("PONG");
 
             mount(renewed.certificate(), old.key());
-            node.server.awaitLog("the old ones stay in force");
+            node.server.awaitLog("the previous ones stay active");
             assertThat(shownBy(node, sockets).getSubjectX500Principal()).hasToString("CN=node");
             mount(renewed.certificate(), renewed.key());
             node.server.awaitInfo("tls_certificate_sha256", renewed.fingerprint());

@@ -59,7 +59,7 @@ final class UnappliedWritesIT {
             client.say("SELECT", "9");
             client.say("SET", "only-here", "value");
             // By then a copy has been begun, and has failed.
-            replica.process().awaitLog("MASTER is asked again in");
+            replica.process().awaitLog("reconnecting to MASTER in");
 
             set.node(0).process().signal("KILL");
             replica.fence(2, MemberSet.COORDINATOR);
@@ -80,7 +80,7 @@ final class UnappliedWritesIT {
             client.say("SET", "only-here", "value");
             set.node(1).await("intact", "0");
             // Its copies fail as well, for as long as there is something in the way.
-            set.node(1).process().awaitLog("MASTER is asked again in");
+            set.node(1).process().awaitLog("reconnecting to MASTER in");
             client.say("DEL", "only-here");
             set.node(1).await("synced", "1");
             set.node(1).await("intact", "1");

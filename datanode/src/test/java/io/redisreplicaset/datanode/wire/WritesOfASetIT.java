@@ -87,7 +87,7 @@ final class WritesOfASetIT {
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
             }
             assertThat(set.node(0).command("PAUSE", MemberSet.SET_ID, "60001"))
-                    .isEqualTo("-ERR millis: wanted 0 to 60000, got 60001");
+                    .isEqualTo("-ERR millis: expected 0 to 60000, got 60001");
             assertThat(set.node(1).command("PAUSE", MemberSet.SET_ID, "10"))
                     .isEqualTo("-ERR PAUSE is for a master; this node is replica");
         }

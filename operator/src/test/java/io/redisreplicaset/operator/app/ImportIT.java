@@ -153,7 +153,7 @@ final class ImportIT {
         redis.ask("ACL", "SETUSER", "importer", "-config|set");
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(kubectl.run("cutover", "cache").printed())
-                        .contains("was not cut over", "can't be closed for writes", "NOPERM"));
+                        .contains("was not cut over", "can't block writes on the source", "NOPERM"));
         assertThat(redis.ask("SET", "still", "open")).isEqualTo("OK");
         redis.ask("ACL", "SETUSER", "importer", "+config|set");
     }

@@ -93,7 +93,7 @@ final class LiveChangeIT {
             assertThat(askAll("default " + told, "PING")).containsOnly("PONG");
             return told.equals("cache-auth-2");
         });
-        awaitCondition("have the wanted");
+        awaitCondition("have the desired");
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(set.reasons())
                         .contains("ConfigRejected", "ConfigApplied", "SecretRotated")

@@ -75,7 +75,7 @@ record ObservingChecks(OperatedSet set) {
                         1, "kubectl rrs status: there is no RedisReplicaSet cache in the namespace default\n"));
         assertThat(kubectl.run("promote", "cache", "cache-0", "--context", "other")
                         .printed())
-                .contains("--context: wanted one of the kubeconfig, got other");
+                .contains("--context: wanted a context from the kubeconfig, got other");
         assertThat(kubectl.run("promote", "cache", "cache-7").printed())
                 .contains("NODE: wanted one of [cache-0, cache-1, cache-2], got cache-7");
         assertThat(kubectl.run("cli", "cache", "--client", "no-such-client").printed())
@@ -101,7 +101,7 @@ record ObservingChecks(OperatedSet set) {
         }
         assertThat(texts.toString()).doesNotContain(secrets());
         assertThat(kubectl.run("support-bundle", "cache", "-o", file.toString()).printed())
-                .contains("exists already");
+                .contains("already exists");
     }
 
     /// On a machine that stalls, a switchover may be given up: then the command says so, and is given again.

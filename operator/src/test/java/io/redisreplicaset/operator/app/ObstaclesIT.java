@@ -99,7 +99,7 @@ final class ObstaclesIT {
                     {apiVersion: v1, kind: Pod, metadata: {name: cache-0, namespace: crowded},
                      spec: {containers: [{name: a, image: a}]}}""");
             here.set().create("{replicas: 1}");
-            awaitObstacle(here, "NameConflict", "Pod cache-0 exists and is not this set's. Delete that object");
+            awaitObstacle(here, "NameConflict", "Pod cache-0 already exists and is not owned by this set. Delete that object");
 
             HasMetadata quota = create("""
                     {apiVersion: v1, kind: ResourceQuota, metadata: {name: team, namespace: crowded},

@@ -121,7 +121,7 @@ final class BackupMachineTest {
         step(NO_JOB);
         now = now.plus(BackupMachine.RETRY_DELAY);
 
-        assertThat(after(NO_JOB).message()).isEqualTo("Its set is gone");
+        assertThat(after(NO_JOB).message()).isEqualTo("The set was deleted");
     }
 
     @Test
@@ -141,7 +141,7 @@ final class BackupMachineTest {
                 BackupSketch.backup(1, BackupPhase.COMPLETED).getStatus().in(BackupPhase.EXPIRING, "old", now));
 
         assertThat(step(NO_JOB)).isInstanceOf(BackupStep.StartRemoving.class);
-        assertThat(after(CUT).message()).isEqualTo("Its files could not be removed: cut");
+        assertThat(after(CUT).message()).isEqualTo("The backup's files could not be removed: cut");
         assertThat(step(new JobOutcome.Succeeded(""))).isInstanceOf(BackupStep.Forget.class);
     }
 

@@ -144,6 +144,6 @@ final class BackupPolicyTest {
         assertThat(health(schedule, day(2), backup(1, COMPLETED), backup(2, FAILED))
                         .condition()
                         .message())
-                .isEqualTo("The last good backup is day-1, of 2026-05-02T03:00:00Z. day-2: so it is");
+                .isEqualTo("The last successful backup is day-1, started at 2026-05-02T03:00:00Z. day-2: so it is");
     }
 }

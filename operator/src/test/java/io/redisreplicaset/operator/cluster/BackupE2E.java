@@ -25,7 +25,7 @@ final class BackupE2E {
 
         String printed = CLUSTER.plugin("backup", "ledger", "--name", "before-the-upgrade");
 
-        assertThat(printed).contains("Completed: claim backups: ").doesNotContain("snapshot of " + original.master());
+        assertThat(printed).contains("Completed: PVC backups: ").doesNotContain("snapshot of " + original.master());
         UserSet copy = CLUSTER.set("ledger-again").awaitRunning(2);
         assertThat(CLUSTER.plugin("cli", "ledger-again", "GET", "balance").strip())
                 .isEqualTo("42");

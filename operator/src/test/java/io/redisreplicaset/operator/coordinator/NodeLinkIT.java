@@ -162,7 +162,7 @@ final class NodeLinkIT {
 
         await().atMost(ofSeconds(20))
                 .untilAsserted(() -> assertThat(why(foreign))
-                        .isEqualTo("under its address answers cache-0 of set '" + SET_ID + "' instead"));
+                        .isEqualTo("its address belongs to cache-0 of set '" + SET_ID + "' instead"));
         foreign.close();
     }
 
@@ -174,7 +174,7 @@ final class NodeLinkIT {
 
         await().atMost(ofSeconds(20))
                 .untilAsserted(() -> assertThat(why(mistaken))
-                        .isEqualTo("under its address answers cache-0 of set '" + SET_ID + "' instead"));
+                        .isEqualTo("its address belongs to cache-0 of set '" + SET_ID + "' instead"));
         mistaken.close();
     }
 

@@ -236,14 +236,14 @@ final class NodeStatusReaderTest {
     void a_node_of_another_set_is_not_the_one_that_was_asked() {
         fields.put("setId", text("another"));
 
-        assertThat(useless()).isEqualTo("under its address answers cache-1 of set 'another' instead");
+        assertThat(useless()).isEqualTo("its address belongs to cache-1 of set 'another' instead");
     }
 
     @Test
     void another_node_of_the_set_is_not_the_one_that_was_asked() {
         fields.put("name", text("cache-2"));
 
-        assertThat(useless()).isEqualTo("under its address answers cache-2 of set '2f6c0f3e' instead");
+        assertThat(useless()).isEqualTo("its address belongs to cache-2 of set '2f6c0f3e' instead");
     }
 
     @Test

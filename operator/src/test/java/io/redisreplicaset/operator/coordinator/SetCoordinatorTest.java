@@ -93,7 +93,7 @@ final class SetCoordinatorTest {
         clock.pass(Duration.ofSeconds(1));
         coordinator.reconcile();
 
-        assertThat(runtime.told).containsExactly("ScaledUp: From 3 to 4 nodes", "NodeCreated: Creating node cache-3");
+        assertThat(runtime.told).containsExactly("ScaledUp: Scaling from 3 to 4 nodes", "NodeCreated: Creating node cache-3");
     }
 
     @Test
@@ -107,7 +107,7 @@ final class SetCoordinatorTest {
 
         assertThat(runtime.record().attempt()).isEmpty();
         assertThat(runtime.told)
-                .contains("FailoverAborted: The failover of epoch 2 was given up: operator-1 did not finish it");
+                .contains("FailoverAborted: The failover of epoch 2 was aborted: operator-1 did not finish it");
     }
 
     @Test

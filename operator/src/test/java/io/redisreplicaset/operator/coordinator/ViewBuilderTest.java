@@ -171,7 +171,7 @@ final class ViewBuilderTest {
 
         assertThat(only(NOW, process("cache-1", "a", true)).status())
                 .isEqualTo(new Observation.Unknown<>(
-                        "it speaks of epoch 9223372036854775806, which this set can't have reached", NOW));
+                        "it reports epoch 9223372036854775806, which this set can't have reached", NOW));
     }
 
     @Test

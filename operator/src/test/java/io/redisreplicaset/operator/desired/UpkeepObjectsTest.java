@@ -79,7 +79,7 @@ final class UpkeepObjectsTest {
         assertThat(SpecRules.problems(SpecYaml.spec(spec), null))
                 .extracting(problem -> problem.sentence())
                 .containsExactly(
-                        "spec.podTemplate.containers[a].securityContext.runAsUser: wanted another user than root, got 0");
+                        "spec.podTemplate.containers[a].securityContext.runAsUser: wanted a non-root " + "user, got 0");
     }
 
     @Test

@@ -64,7 +64,7 @@ final class BootstrapElectionTest {
         ElectionResult impatient =
                 new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true).forecast();
 
-        assertThat(lacking(impatient).why()).isEqualTo("the first start waits for cache-0, which restores the backup");
+        assertThat(lacking(impatient).why()).isEqualTo("bootstrap waits for cache-0, which restores the backup");
     }
 
     @Test
@@ -119,7 +119,7 @@ final class BootstrapElectionTest {
         Election patient = new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false);
         Election impatient = new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), true);
 
-        assertThat(lacking(patient.forecast()).why()).isEqualTo("the first start waits for 3 of 3 nodes, 2 there");
+        assertThat(lacking(patient.forecast()).why()).isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");
         assertThat(winner(impatient.forecast())).isEqualTo("cache-0");
         set.node(1).silent();
         assertThat(election(set, FailoverKind.BOOTSTRAP).forecast()).isInstanceOf(ElectionResult.Lacking.class);

@@ -131,7 +131,7 @@ final class BusyMasterTest {
         StepUnderTest step = StepUnderTest.of(busyFor(Work.COMMAND, 60_000).with(2, NodeSketch::silent));
 
         assertThat(step.deeds()).isEmpty();
-        assertThat(step.step().phaseReason()).endsWith("cache-0 cannot promise before its command ends");
+        assertThat(step.step().phaseReason()).endsWith("cache-0 cannot vote until its command finishes");
     }
 
     @Test

@@ -48,7 +48,7 @@ final class ElectionRuleTest {
     @Test
     void tells_what_is_missing() {
         assertThat(promisedBy(Durability.QUORUM, 1).lacking(List.of(group(2, 0, 1, 2))))
-                .contains("2 intact of 3 voters are needed, 1 there");
+                .contains("2 intact of 3 voters are needed, 1 available");
     }
 
     @Test

@@ -62,7 +62,7 @@ final class ElectionTest {
         SetSketch set = twoPromised().with(2, ElectionTest::holdsNothingThatCounts);
 
         assertThat(lacking(failover(set)))
-                .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 1 there", false));
+                .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 1 available", false));
     }
 
     @Test
@@ -79,7 +79,7 @@ final class ElectionTest {
         SetSketch set = twoPromised().with(2, NodeSketch::silent);
 
         assertThat(lacking(failover(set)))
-                .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 1 there", false));
+                .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 1 available", false));
     }
 
     @Test
@@ -169,7 +169,7 @@ final class ElectionTest {
                 .with(2, NodeSketch::silent)
                 .reserved(EPOCH);
 
-        assertThat(lacking(failover(set)).why()).isEqualTo("2 intact of 3 voters are needed, 1 there");
+        assertThat(lacking(failover(set)).why()).isEqualTo("2 intact of 3 voters are needed, 1 available");
     }
 
     @Test
@@ -218,7 +218,7 @@ final class ElectionTest {
 
         set.node(1).rootEpoch = 8;
         assertThat(lacking(failover(set)))
-                .isEqualTo(new ElectionResult.Lacking("all who promised hold data of another beginning", true));
+                .isEqualTo(new ElectionResult.Lacking("all nodes that voted hold an unrelated data set (different root epoch)", true));
     }
 
     @Test
@@ -264,7 +264,7 @@ final class ElectionTest {
         set.node(1).holds(0, 0);
         set.node(2).holds(0, 0);
 
-        assertThat(lacking(failover(set)).why()).isEqualTo("none of those that answer holds any data, and others may");
+        assertThat(lacking(failover(set)).why()).isEqualTo("the reachable voters are empty, and other nodes may hold data");
     }
 
     @Test
@@ -374,11 +374,11 @@ final class ElectionTest {
         set.node(1).holds(1, 99);
         set.node(2).holds(1, 99);
         VoterGroup third = set.groupOf(0, 1, 2);
-        assertThat(lacking(change(set, third)).why()).isEqualTo("the new voters do not hold all that the master holds");
+        assertThat(lacking(change(set, third)).why()).isEqualTo("the new voters have not caught up with the master");
 
         set.node(2).holds(1, 100);
         set.node(2).awaitsDisk = true;
-        assertThat(lacking(change(set, third)).why()).isEqualTo("the new voters do not hold all that the master holds");
+        assertThat(lacking(change(set, third)).why()).isEqualTo("the new voters have not caught up with the master");
 
         set.node(2).awaitsDisk = false;
 

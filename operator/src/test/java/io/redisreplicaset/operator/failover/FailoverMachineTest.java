@@ -195,8 +195,8 @@ final class FailoverMachineTest {
 
         assertThat(step.saved()).isEmpty();
         assertThat(step.step().phaseReason())
-                .isEqualTo("2 of 3 nodes serve; the switchover waits: 2 intact of 3 voters are needed, 1 there;"
-                        + " the disk of cache-0 takes no promise: Read-only file system");
+                .isEqualTo("2 of 3 nodes serve; the switchover waits: 2 intact of 3 voters are needed, 1 " + "available;"
+                        + " the disk of cache-0 cannot store a vote: Read-only file system");
         set.with(2, node -> node.answers = true);
         assertThat(begun(StepUnderTest.of(set)).kind()).isEqualTo(FailoverKind.SWITCHOVER);
     }

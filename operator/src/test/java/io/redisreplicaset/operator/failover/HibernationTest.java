@@ -46,7 +46,7 @@ final class HibernationTest {
     void waits_while_only_the_master_holds_all() {
         set.with(1, node -> node.synced = false).with(2, node -> node.synced = false);
 
-        assertThat(step().phaseReason()).endsWith("hibernation waits: it takes a master and a synced majority");
+        assertThat(step().phaseReason()).endsWith("hibernation waits: it requires a master and a synced majority");
     }
 
     @Test
@@ -55,7 +55,7 @@ final class HibernationTest {
         set.node(0).diskError = "No space left on device";
 
         assertThat(deleted()).isEmpty();
-        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk fails on cache-0");
+        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk is failing on cache-0");
     }
 
     @Test
@@ -66,13 +66,13 @@ final class HibernationTest {
 
         set.node(2).diskError = "No space left on device";
         assertThat(deleted()).isEmpty();
-        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk fails on cache-1, cache-2");
+        assertThat(step().phaseReason()).endsWith("hibernation waits: the disk is failing on cache-1, cache-2");
     }
 
     @Test
     void waits_for_a_scale_down() {
         set.replicas = 2;
 
-        assertThat(step().phaseReason()).endsWith("hibernation waits: voters are being scaled away");
+        assertThat(step().phaseReason()).endsWith("hibernation waits: a scale-down is still removing voters");
     }
 }

@@ -53,7 +53,7 @@ final class KeptVolumesTest {
                 .with(2, NodeSketch::silent);
 
         assertThat(lacking(forecast(set)))
-                .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 0 there", false));
+                .isEqualTo(new ElectionResult.Lacking("2 intact of 3 voters are needed, 0 available", false));
     }
 
     @Test
@@ -75,7 +75,7 @@ final class KeptVolumesTest {
         assertThat(lacking(new Election(set.view(), FailoverKind.BOOTSTRAP, Optional.empty(), Optional.empty(), false)
                                 .forecast())
                         .why())
-                .isEqualTo("the first start waits for 3 of 3 nodes, 2 there");
+                .isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");
     }
 
     /// One node tries the configuration first. The others are made behind it, however long that took.
@@ -112,8 +112,7 @@ final class KeptVolumesTest {
 
         assertThat(lacking(forecast(set)))
                 .isEqualTo(new ElectionResult.Lacking(
-                        "3 intact of 5 voters are needed, 2 there; the data is that of 5 nodes: with replicas: 5 all of"
-                                + " them are asked",
+                        "3 intact of 5 voters are needed, 2 available; the data comes from a set of 5 nodes: " + "set replicas: 5 so that all of them can vote",
                         true));
 
         set.allowDataLoss = OptionalLong.of(0);
@@ -127,7 +126,7 @@ final class KeptVolumesTest {
                 List.of(set.voter(2), new Voter("disk-3", "cache-3"), new Voter("disk-4", "cache-4")), 2);
         set.node(2).holds(6, 20).knows(later);
 
-        assertThat(lacking(forecast(set)).why()).startsWith("2 intact of 3 voters are needed, 1 there");
+        assertThat(lacking(forecast(set)).why()).startsWith("2 intact of 3 voters are needed, 1 available");
     }
 
     /// Two of four would be enough if it were certain that these four were the last voters. A fifth may have come, and
@@ -136,7 +135,7 @@ final class KeptVolumesTest {
     void where_one_more_voter_may_have_come_its_write_quorum_is_reckoned_with() {
         SetSketch set = createdAgain(4, 4).with(0, NodeSketch::silent).with(1, NodeSketch::silent);
 
-        assertThat(lacking(forecast(set)).why()).isEqualTo("3 intact of 4 voters are needed, 2 there");
+        assertThat(lacking(forecast(set)).why()).isEqualTo("3 intact of 4 voters are needed, 2 available");
     }
 
     @Test
@@ -145,7 +144,7 @@ final class KeptVolumesTest {
         set.node(2).rootEpoch = 3;
 
         assertThat(lacking(forecast(set)))
-                .isEqualTo(new ElectionResult.Lacking("nodes hold data of 2 beginnings: [1, 3]", true));
+                .isEqualTo(new ElectionResult.Lacking("the data nodes hold 2 unrelated data sets, with root epochs [1, 3]", true));
     }
 
     /// All processes were killed before anything was saved, and then the status was lost too.
@@ -158,7 +157,7 @@ final class KeptVolumesTest {
 
         assertThat(lacking(forecast(set)))
                 .isEqualTo(new ElectionResult.Lacking(
-                        "cache-1 holds nothing, and can't prove that it never did: its process was killed", true));
+                        "cache-1 is empty and may have lost data: its process was killed", true));
         set.allowDataLoss = OptionalLong.of(0);
         assertThat(winner(forecast(set))).isEqualTo("cache-0");
     }
@@ -173,6 +172,6 @@ final class KeptVolumesTest {
         set.node(2).silent();
 
         assertThat(lacking(election(set, FailoverKind.FAILOVER).forecast()).why())
-                .isEqualTo("3 intact of 5 voters are needed, 2 there");
+                .isEqualTo("3 intact of 5 voters are needed, 2 available");
     }
 }

@@ -35,7 +35,7 @@ final class LostCacheTest {
         Attempt begun = step.requireSaved().attempt().orElseThrow();
         assertThat(begun.kind()).isEqualTo(FailoverKind.BOOTSTRAP);
         assertThat(begun.epoch()).isEqualTo(2);
-        assertThat(begun.reason()).isEqualTo("a new beginning: cache-0 seeds an empty set");
+        assertThat(begun.reason()).isEqualTo("bootstrap after data loss: cache-0 seeds an empty set");
     }
 
     @Test

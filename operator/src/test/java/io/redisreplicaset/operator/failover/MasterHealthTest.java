@@ -66,7 +66,7 @@ final class MasterHealthTest {
         SetSketch set = SetSketch.running(3).with(0, NodeSketch::startedAgain);
 
         assertThat(judge(set))
-                .isEqualTo(new Verdict.Vacant("cache-0 says that it is joining and not master of epoch 1"));
+                .isEqualTo(new Verdict.Vacant("cache-0 reports that it is joining and not master of epoch 1"));
     }
 
     @Test
@@ -83,7 +83,7 @@ final class MasterHealthTest {
     @Test
     void a_name_that_answers_for_another_disk_leaves_a_vacancy() {
         assertThat(judge(SetSketch.running(3).with(0, NodeSketch::onNewDisk)))
-                .isEqualTo(new Verdict.Vacant("cache-0 came back on another disk"));
+                .isEqualTo(new Verdict.Vacant("cache-0 restarted with a different disk"));
     }
 
     // ------------------------------------------------------------------ three and more
@@ -205,7 +205,7 @@ final class MasterHealthTest {
         set.node(2).hears(0, false, 400);
 
         assertThat(judge(set))
-                .isEqualTo(new Verdict.Dead("cache-0: 2 of 2 other voters do not hear it, it does not answer", 100));
+                .isEqualTo(new Verdict.Dead("cache-0: 2 of 2 other voters cannot reach it, it does not answer", 100));
     }
 
     // ------------------------------------------------------------------ voters that never heard it

@@ -78,7 +78,7 @@ final class MissedSwitchoversTest {
 
         assertThat(waits).containsExactly(10L, 20L, 40L, 80L, 160L, 300L, 300L);
         assertThat(step().step().phaseReason())
-                .endsWith("the switchover waits: cache-1 did not catch up the last time");
+                .endsWith("the switchover waits: cache-1 did not catch up in the last switchover");
     }
 
     @Test

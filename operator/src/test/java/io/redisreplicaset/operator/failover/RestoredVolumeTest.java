@@ -45,6 +45,6 @@ final class RestoredVolumeTest {
     void it_does_not_begin_alone() {
         set.with(1, NodeSketch::silent).with(2, NodeSketch::silent);
 
-        assertThat(lacking(forecast()).why()).startsWith("the first start waits for 2 nodes");
+        assertThat(lacking(forecast()).why()).startsWith("bootstrap waits for 2 nodes");
     }
 }

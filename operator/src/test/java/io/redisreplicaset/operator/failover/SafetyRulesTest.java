@@ -107,28 +107,28 @@ final class SafetyRulesTest {
                 Optional.empty(),
                 Optional.empty());
 
-        refuses("a set that was begun stays begun", save(forgetful));
+        refuses("an initialized set stays initialized", save(forgetful));
     }
 
     @Test
     void refuses_to_fence_without_a_reservation_of_ones_own() {
-        refuses("only who reserved an epoch", new Action.Fence("cache-1", 2));
+        refuses("only the coordinator that reserved an epoch", new Action.Fence("cache-1", 2));
 
         promoting();
         check(new Action.Fence("cache-1", 2));
-        refuses("only who reserved an epoch", new Action.Fence("cache-1", 3));
+        refuses("only the coordinator that reserved an epoch", new Action.Fence("cache-1", 3));
     }
 
     @Test
     void refuses_to_promote_what_is_not_written() {
-        refuses("only the written target", new Action.Promote("cache-1", 2, 2, disks));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, disks));
 
         promoting();
         check(new Action.Promote("cache-1", 2, 2, disks));
-        refuses("only the written target", new Action.Promote("cache-2", 2, 2, disks));
-        refuses("only the written target", new Action.Promote("cache-1", 3, 2, disks));
-        refuses("only the written target", new Action.Promote("cache-1", 2, 1, disks));
-        refuses("only the written target", new Action.Promote("cache-1", 2, 2, List.of("disk-1", "disk-2")));
+        refuses("only the recorded target", new Action.Promote("cache-2", 2, 2, disks));
+        refuses("only the recorded target", new Action.Promote("cache-1", 3, 2, disks));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 1, disks));
+        refuses("only the recorded target", new Action.Promote("cache-1", 2, 2, List.of("disk-1", "disk-2")));
     }
 
     @Test
@@ -151,7 +151,7 @@ final class SafetyRulesTest {
 
     @Test
     void refuses_to_delete_the_master() {
-        refuses("the master is not deleted", new Action.DeleteNode("cache-0", "a test"));
+        refuses("the current master is not deleted", new Action.DeleteNode("cache-0", "a test"));
     }
 
     @Test
@@ -173,7 +173,7 @@ final class SafetyRulesTest {
         check(new Action.DeleteNode("cache-2", "replaced"));
 
         set.replicas = 2;
-        refuses("has no vote any more", new Action.DeleteNode("cache-2", "scaled away"));
+        refuses("is no longer a voter", new Action.DeleteNode("cache-2", "scaled away"));
     }
 
     @Test

@@ -41,7 +41,7 @@ final class LocalConfigIT {
     void one_node_of_a_new_set_finds_out_and_is_quoted() throws IOException {
         RunningSet set = start(RunningSet.spec(3, REFUSED));
 
-        awaitQuoted(set, "cache-0 ended with code 1: ", "appendfsync");
+        awaitQuoted(set, "cache-0 exited with code 1: ", "appendfsync");
         assertThat(set.status().replicas()).isEqualTo(1);
         assertThat(set.dataDirectory().resolve("cache-1.log")).doesNotExist();
 
@@ -67,7 +67,7 @@ final class LocalConfigIT {
         set.save(RunningSet.spec(3, "config: {transport: pigeon}"));
         set.awaitPrinted("RollingUpdateHalted");
 
-        awaitQuoted(set, tried + " ended with code 1: ", "transport");
+        awaitQuoted(set, tried + " exited with code 1: ", "transport");
         assertThat(set.nodePids())
                 .containsAll(before.stream().filter(pid -> pid != ofTried).toList());
 

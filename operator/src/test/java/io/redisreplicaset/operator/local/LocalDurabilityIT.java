@@ -86,7 +86,7 @@ final class LocalDurabilityIT {
 
         set.save(RunningSet.spec(3, "durability: Quorum", "config: {tcp-backlog: \"600\"}"));
 
-        set.awaitPrinted("spec.config[tcp-backlog]: read only at the start");
+        set.awaitPrinted("spec.config[tcp-backlog]: takes effect only at startup");
         set.awaitPrinted("RollingUpdateCompleted");
         set.awaitWhole(3);
         awaitWrites(writer);

@@ -86,7 +86,7 @@ final class LocalImportIT {
             // As a master leaves it that is lost behind its fence. And this attempt is hindered too.
             redis.ask("CONFIG", "SET", "min-replicas-to-write", "1000000");
             redis.ask("ACL", "SETUSER", "default", "+psync", "-config|set");
-            awaitStatusOfNode(set, "cutover fencing cutoverKind safe cutoverNote the source can't be closed");
+            awaitStatusOfNode(set, "cutover fencing cutoverKind safe cutoverNote can't block writes on the source");
 
             redis.ask("ACL", "SETUSER", "default", "+config|set");
             set.awaitPrinted("no write was lost");

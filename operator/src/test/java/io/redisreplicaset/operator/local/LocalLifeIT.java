@@ -56,7 +56,7 @@ final class LocalLifeIT {
                     .doesNotContain("Waiting for another node to take over");
         }
         assertThat(nodes).hasSize(3).noneMatch(LocalLifeIT::isAlive);
-        assertThat(set.printed()).endsWith("Stopping 3 nodes", "All nodes have ended");
+        assertThat(set.printed()).endsWith("Stopping 3 nodes", "All nodes have stopped");
         assertThat(set.printed()).noneMatch(line -> line.contains("Switchover") || line.contains("Warning"));
         assertThat(set.complaints()).isEmpty();
 
@@ -97,7 +97,7 @@ final class LocalLifeIT {
         set.pressCtrlC();
 
         assertThat(nodes).noneMatch(LocalLifeIT::isAlive);
-        assertThat(set.printed().getLast()).isEqualTo("All nodes have ended");
+        assertThat(set.printed().getLast()).isEqualTo("All nodes have stopped");
         startOn(set.port()).awaitWhole(3);
     }
 
@@ -131,7 +131,7 @@ final class LocalLifeIT {
             assertThat(process.exitValue()).isEqualTo(1);
             assertThat(process.children()).isEmpty();
             assertThat(process.errorReader().lines())
-                    .containsExactly("rrs local: nobody reads what it prints any more; the set was stopped");
+                    .containsExactly("rrs local: standard output was closed; the set was stopped");
         } finally {
             // Asked, and not killed: it takes its nodes along.
             process.destroy();
@@ -149,7 +149,7 @@ final class LocalLifeIT {
         assertThat(second.complaints())
                 .containsExactly("rrs local: " + first.dataDirectory()
                         + " is in use by another rrs local (process " + first.pid()
-                        + "): stop that one, or name another folder with --dir");
+                        + "): stop it, or choose another directory with --dir");
         assertThat(first.nodePids()).isEqualTo(nodes);
         assertThat(NodeTalk.ask(first.port(), "PING")).isEqualTo("PONG");
     }

@@ -88,7 +88,7 @@ final class LocalPageIT {
 
         press(old, "kill");
 
-        browser.awaitText("#events", old + " ended with signal 9");
+        browser.awaitText("#events", old + " exited with signal 9");
         awaitFailoverFrom(old);
         awaitReplica(old);
         assertThat(set.pidOf(old)).isNotEqualTo(pid);
@@ -101,7 +101,7 @@ final class LocalPageIT {
 
         awaitFailoverFrom(old);
         assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "again")).isEqualTo("OK");
-        browser.awaitText(card(old), "cut off", "has closed its writes by itself");
+        browser.awaitText(card(old), "cut off", "has stopped accepting writes");
         browser.awaitText("#now", "2 of 3 nodes serve", "0 B");
         // It lives, and has heard of neither the new master nor the new value.
         assertThat(NodeTalk.ask(set.nodePort(old), "INFO", "replication"))

@@ -35,7 +35,7 @@ final class LocalPortsIT {
 
             assertThatCode(() -> ports.claim(3, OWNER, display, stopping)).doesNotThrowAnyException();
         }
-        assertThat(display.said).containsExactly("Waiting for the nodes of an earlier run to end");
+        assertThat(display.said).containsExactly("Waiting for the nodes of an earlier run to exit");
     }
 
     @Test
@@ -45,7 +45,7 @@ final class LocalPortsIT {
 
             assertThatCode(() -> ports.claim(3, OWNER, display, stopping)).doesNotThrowAnyException();
         }
-        assertThat(display.said).containsExactly("Waiting for the nodes of an earlier run to end");
+        assertThat(display.said).containsExactly("Waiting for the nodes of an earlier run to exit");
     }
 
     @Test

@@ -24,11 +24,11 @@ final class LocalPortsTest {
             7000  | 7001  | 65428 | --node-port: wanted 1 to 65427, got 65428
             7000  | 7001  | 0     | --node-port: wanted 1 to 65427, got 0
             7000  | 7000  | 7010  | --port and --replica-port are both 7000
-            7000  | 7001  | 7001  | --node-port 7001: nodes use 7001 to 7009 and 7101 to 7109, and 7001 leads to them
-            7000  | 7001  | 6992  | --node-port 6992: nodes use 6992 to 7000 and 7092 to 7100, and 7000 leads to them
+            7000  | 7001  | 7001  | --node-port 7001: nodes use 7001 to 7009 and 7101 to 7109, which conflicts with port 7001
+            7000  | 7001  | 6992  | --node-port 6992: nodes use 6992 to 7000 and 7092 to 7100, which conflicts with port 7000
             7036  | 7001  | 7010  | --node-port 7010: 7036 is a node's master port
             7061  | 7001  | 7010  | --node-port 7010: 7061 is a node's Sentinel port
-            7115  | 7001  | 7010  | --node-port 7010: nodes use 7010 to 7018 and 7110 to 7118, and 7115 leads to them
+            7115  | 7001  | 7010  | --node-port 7010: nodes use 7010 to 7018 and 7110 to 7118, which conflicts with port 7115
             """)
     void a_port_that_cannot_be_is_told_with_its_option(int master, int replica, int node, String message) {
         assertThat(catchThrowableOfType(

@@ -44,8 +44,8 @@ final class LocalRefusalsIT {
         Files.writeString(data(), "in the way");
 
         assertThat(refusal())
-                .startsWith("the folder " + data().resolve("cache") + " cannot be used: ")
-                .endsWith("; name another one with --dir")
+                .startsWith("the directory " + data().resolve("cache") + " cannot be used: ")
+                .endsWith("; choose another one with --dir")
                 .hasLineCount(1);
         assertThat(data()).hasContent("in the way");
     }
@@ -56,7 +56,7 @@ final class LocalRefusalsIT {
         try (ServerSocket _ = listen(port + 11);
                 ServerSocket _ = listen(port + 112)) {
             assertThat(refusal())
-                    .isEqualTo("ports for the nodes are taken: " + (port + 11) + ", " + (port + 112)
+                    .isEqualTo("ports for the nodes are in use: " + (port + 11) + ", " + (port + 112)
                             + "; choose others with --port or --node-port");
         }
         assertThat(display.said).isEmpty();

@@ -96,7 +96,7 @@ final class LocalRunIT {
         long epoch = set.status().epoch();
 
         UnixSignal.KILL.to(set.pidOf(killed));
-        set.awaitPrinted(killed + " ended with signal 9");
+        set.awaitPrinted(killed + " exited with signal 9");
         // One try: a connection that comes meanwhile waits for the new master.
         String reply = NodeTalk.ask(set.port(), "SET", "after", "it");
 
@@ -108,7 +108,7 @@ final class LocalRunIT {
         assertThat(NodeTalk.ask(set.nodePort(killed), "GET", "before")).isEqualTo("it");
         assertThat(set.printed())
                 .anyMatch(
-                        line -> line.contains("Warning  NodeFailed") && line.contains(killed + " ended with signal 9"))
+                        line -> line.contains("Warning  NodeFailed") && line.contains(killed + " exited with signal 9"))
                 .anyMatch(line -> line.contains("Warning  FailoverStarted"))
                 .anyMatch(line -> line.contains("Normal   FailoverCompleted"));
     }
@@ -146,7 +146,7 @@ final class LocalRunIT {
 
         UnixSignal.KILL.to(set.pidOf(killed));
 
-        set.awaitPrinted(killed + " ended with signal 9");
+        set.awaitPrinted(killed + " exited with signal 9");
         set.awaitWhole(3);
         assertThat(set.master()).isEqualTo(master);
         assertThat(set.status().masterEpoch()).isEqualTo(epoch);
@@ -164,8 +164,8 @@ final class LocalRunIT {
 
         set.awaitThat("the end of the others", () -> set.nodePids().size() == 3);
         assertThat(set.printed())
-                .anyMatch(line -> line.endsWith("From 3 to 5 nodes"))
-                .anyMatch(line -> line.endsWith("From 5 to 3 nodes"));
+                .anyMatch(line -> line.endsWith("Scaling from 3 to 5 nodes"))
+                .anyMatch(line -> line.endsWith("Scaling from 5 to 3 nodes"));
         assertThat(set.warnings()).isEmpty();
     }
 
@@ -254,7 +254,7 @@ final class LocalRunIT {
         String master = set.master();
 
         UnixSignal.KILL.to(set.pidOf(master));
-        set.awaitPrinted(master + " ended with signal 9");
+        set.awaitPrinted(master + " exited with signal 9");
         assertThat(set.master()).isEqualTo(master);
         assertThat(set.status().failover()).isNull();
 

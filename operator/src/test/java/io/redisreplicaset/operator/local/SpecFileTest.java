@@ -57,7 +57,7 @@ final class SpecFileTest {
     void tls_is_refused_by_name() throws IOException {
         save(spec(3, "tls: {}"));
 
-        assertThat(problem()).hasMessageContaining("spec.tls: wanted nothing, since rrs local has no Secrets");
+        assertThat(problem()).hasMessageContaining("spec.tls: wanted no value (rrs local does not support Secrets)");
     }
 
     @Test
@@ -188,7 +188,7 @@ final class SpecFileTest {
         save(spec(3, "").replace("cache", "cash"));
 
         file.read();
-        assertThat(refusal(file)).isEqualTo(path() + ": metadata.name: wanted cache for as long as it runs, got cash");
+        assertThat(refusal(file)).isEqualTo(path() + ": metadata.name: wanted cache (a running set cannot be renamed), got cash");
     }
 
     @Test

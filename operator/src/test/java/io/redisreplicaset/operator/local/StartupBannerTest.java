@@ -34,9 +34,9 @@ final class StartupBannerTest {
                           redis-cli -p 7001 get greeting
                           redis-cli -p 7000 info replication
                           kill -9 $(redis-cli -p 7000 info server | awk -F: '/^process_id/ {print $2+0}')   # and write again
-                          (a write that was under way then can fail: its outcome is unknown, and the client decides)
+                          (a write in flight during the kill can fail with an unknown outcome)
                         Save cache.yaml while it runs to change the set: replicas, topology, config.
-                        Ctrl-C ends the set and keeps its data.
+                        Ctrl-C stops the set and keeps its data.
                         """);
     }
 }

@@ -26,7 +26,7 @@ final class StateFileTest {
     void a_lost_file_is_not_made_anew_beside_the_nodes_that_it_knew() {
         assertThatThrownBy(() -> StateFile.open(path(), false))
                 .isInstanceOf(LocalRunException.class)
-                .hasMessageContaining("state.json is gone");
+                .hasMessageContaining("state.json is missing");
         assertThat(path()).doesNotExist();
     }
 
@@ -103,7 +103,7 @@ final class StateFileTest {
                 .hasLineCount(1)
                 .startsWith(path() + " cannot be used: ")
                 .doesNotContain("null")
-                .endsWith(". It says who was master, so it is left as it is; to begin anew, remove its folder");
+                .endsWith(". It records which node was master, so it was left unchanged. To start again " + "with no data, delete its directory");
         assertThat(path()).hasContent(text);
         assertThat(directory.toFile().list()).containsExactly("state.json");
     }

@@ -38,7 +38,7 @@ final class RespReaderTest {
         assertThatThrownBy(() -> read(":ten\r\n")).hasMessage("an integer reply: wanted a number, got 'ten'");
         assertThatThrownBy(() -> read("$ten\r\n")).hasMessage("the length of a bulk: wanted a number, got 'ten'");
         assertThatThrownBy(() -> read("+a\rb")).hasMessage("a line ends in CR without LF");
-        assertThatThrownBy(() -> read("$1\r\nabcd")).hasMessage("a bulk reply of 1 bytes does not end behind them");
+        assertThatThrownBy(() -> read("$1\r\nabcd")).hasMessage("a bulk reply of 1 bytes is not terminated by CRLF");
     }
 
     @Test

@@ -85,7 +85,7 @@ final class PageServerIT {
 
     @Test
     void without_controls_no_button_works() throws IOException {
-        assertThat(visit.answer("POST /nodes/cache-0/kill")).contains(" 403 ").endsWith("this page only shows");
+        assertThat(visit.answer("POST /nodes/cache-0/kill")).contains(" 403 ").endsWith("this dashboard is read-only");
     }
 
     @Test

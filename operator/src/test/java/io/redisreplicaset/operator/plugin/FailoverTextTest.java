@@ -53,7 +53,7 @@ final class FailoverTextTest {
                         "    route        0 ms  " + " ".repeat(50) + "▏",
                         "",
                         "10:05:00  FailoverStarted         a is gone",
-                        "Failovers and switchovers since the set was made: 0");
+                        "Failovers and switchovers since the set was created: 0");
     }
 
     @Test

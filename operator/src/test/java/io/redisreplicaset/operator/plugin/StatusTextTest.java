@@ -57,7 +57,7 @@ final class StatusTextTest {
 
     @Test
     void says_so_where_no_operator_has_looked() {
-        assertThat(text("{}", Map.of())).contains("no operator has looked at it");
+        assertThat(text("{}", Map.of())).contains("no operator has reconciled it");
     }
 
     @Test

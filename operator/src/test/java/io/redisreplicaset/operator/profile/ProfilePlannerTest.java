@@ -164,7 +164,7 @@ final class ProfilePlannerTest {
         states.putAll(Map.of("a", State.DOWN, "b", State.DOWN));
         wish = wish("config: {hz: x}", "old", "old");
 
-        assertThat(settle().message()).isEqualTo("spec.config[hz] waits for a replica to be tried on");
+        assertThat(settle().message()).isEqualTo("spec.config[hz] is waiting for a reachable replica to validate it");
         assertThat(calls).isEmpty();
     }
 
@@ -193,7 +193,7 @@ final class ProfilePlannerTest {
     void a_key_that_needs_a_restart_is_named_until_all_nodes_are_new() {
         wish = wish("config: {databases: '4', hz: x}", "old", "old");
         isUpToDate = false;
-        assertThat(settle().message()).startsWith("spec.config[databases]: read only at the start");
+        assertThat(settle().message()).startsWith("spec.config[databases]: takes effect only at startup");
 
         isUpToDate = true;
         assertThat(settle().reason()).isEqualTo("ConfigApplied");

@@ -116,6 +116,6 @@ final class PodDryRunGateTest {
         });
         answer();
 
-        assertThat(heard).containsExactly(reported("it could not be tried: broken"), "wake");
+        assertThat(heard).containsExactly(reported("the pod dry run failed: broken"), "wake");
     }
 }

@@ -29,7 +29,7 @@ final class PodFailureReasonTest {
 
             assertThat(PodFailureReason.of(pod))
                     .contains(new NodeFailure(
-                            "cache-1 cannot restore the backup: it ended with code 1: a.rdb: No such file or directory",
+                            "cache-1 cannot restore the backup: it exited with code 1: a.rdb: No such file or" + " directory",
                             true));
         }
     }
@@ -70,7 +70,7 @@ final class PodFailureReasonTest {
     @Test
     void a_node_that_refuses_its_configuration_is_quoted() {
         assertThat(trouble(crashed("CrashLoopBackOff", 1, "Error", "starting\nrrs-node: maxmemory: no such unit\n")))
-                .contains("cache-1 ended with code 1: rrs-node: maxmemory: no such unit");
+                .contains("cache-1 exited with code 1: rrs-node: maxmemory: no such unit");
     }
 
     @Test
@@ -95,13 +95,13 @@ final class PodFailureReasonTest {
         pod.getStatus()
                 .getInitContainerStatuses()
                 .add(failed.edit().withName("warm").build());
-        assertThat(trouble(pod)).contains("cache-1 has a container warm that ended with code 2: no route");
+        assertThat(trouble(pod)).contains("cache-1 has a container warm that exited with code 2: no route");
     }
 
     @Test
     void a_node_that_needs_more_memory_than_it_may_have_says_so() {
         assertThat(trouble(crashed("CrashLoopBackOff", 137, "OOMKilled", "saved a snapshot")))
-                .contains("cache-1 was ended by signal 9, OOMKilled. Raise its memory limit");
+                .contains("cache-1 was killed by signal 9, OOMKilled. Raise its memory limit");
     }
 
     @Test

@@ -95,6 +95,6 @@ final class SetSecretsTest {
         List<String> told = secrets.refresh(set);
 
         assertThat(secrets.isPublished()).isTrue();
-        assertThat(told).containsExactly("Secret cache-connection is not this set's, and gets no password");
+        assertThat(told).containsExactly("Secret cache-connection is not owned by this set, so the password is not written" + " to it");
     }
 }

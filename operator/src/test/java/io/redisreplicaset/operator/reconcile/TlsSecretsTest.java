@@ -123,7 +123,7 @@ final class TlsSecretsTest {
         foreign.getMetadata().setLabels(Map.of());
         api.stored.put("cache-tls-ca", foreign);
 
-        assertThat(readByANewOperator(OWN, NOW).refusal()).contains("Secret cache-tls-ca exists and is not this set's");
+        assertThat(readByANewOperator(OWN, NOW).refusal()).contains("Secret cache-tls-ca already exists and is not owned by this set");
         assertThat(api.stored).containsOnly(Map.entry("cache-tls-ca", foreign));
     }
 

@@ -42,11 +42,11 @@ final class ConditionReportTest {
                 Accepted True Valid: The spec is valid
                 Ready True AllNodesReady: 3 of 3 nodes are ready
                 MasterAvailable True MasterServes: cache-0 is master of epoch 1
-                ReplicationHealthy True AllReplicasSynced: 2 replicas hold the master's history and follow it
+                ReplicationHealthy True AllReplicasSynced: 2 replicas are in sync with the master
                 QuorumMet True VotersAnswer: 3 of 3 voters answer, 2 are needed
                 Progressing False AtRest: 3 of 3 nodes serve
-                DataLossRisk False NoRisk: Nothing waits for a person's decision
-                Paused False NotPaused: The operator looks after the set
+                DataLossRisk False NoRisk: No data loss is awaiting approval
+                Paused False NotPaused: Reconciliation is active
                 """.split("\n"));
     }
 
@@ -91,7 +91,7 @@ final class ConditionReportTest {
         assertThat(line(
                         Scene.of(SceneNode.master(0).silent(), SceneNode.replica(1), SceneNode.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
-                .isEqualTo("MasterAvailable False NoMaster: cache-0 does not serve as master: the master is suspected");
+                .isEqualTo("MasterAvailable False NoMaster: cache-0 does not serve as master: the master is " + "suspected to be down");
     }
 
     @Test
@@ -103,9 +103,9 @@ final class ConditionReportTest {
 
         assertThat(line(scene, ConditionType.MASTER_AVAILABLE))
                 .isEqualTo("MasterAvailable False DiskFailing: cache-0 is master of epoch 1 and may refuse writes,"
-                        + " since its disk fails: No space left on device");
+                        + " because its disk is failing: No space left on device");
         assertThat(line(scene, ConditionType.REPLICATION_HEALTHY))
-                .isEqualTo("ReplicationHealthy False ReplicasBehind: cache-1 has a disk that fails:"
+                .isEqualTo("ReplicationHealthy False ReplicasBehind: cache-1 has a failing disk:"
                         + " Read-only file system");
     }
 
@@ -115,7 +115,7 @@ final class ConditionReportTest {
 
         assertThat(line(scene, ConditionType.MASTER_AVAILABLE))
                 .startsWith("MasterAvailable False DiskFailing: cache-0 is master of epoch 1 and may refuse writes,"
-                        + " since its disk fails: Read-only file system. ");
+                        + " because its disk is failing: Read-only file system. ");
     }
 
     @Test
@@ -123,8 +123,7 @@ final class ConditionReportTest {
         assertThat(line(
                         Scene.of(SceneNode.master(0).withWritesClosed(), SceneNode.replica(1), SceneNode.replica(2)),
                         ConditionType.MASTER_AVAILABLE))
-                .isEqualTo("MasterAvailable False WritesClosed: cache-0 is master of epoch 1 and takes no writes: it"
-                        + " hears no majority of the set");
+                .isEqualTo("MasterAvailable False WritesClosed: cache-0 is master of epoch 1 but rejects " + "writes: it cannot reach a majority of the set");
     }
 
     @Test
@@ -161,8 +160,8 @@ final class ConditionReportTest {
 
         assertThat(line(scene, ConditionType.REPLICATION_HEALTHY))
                 .isEqualTo("ReplicationHealthy False ReplicasBehind: cache-1 does not exist; cache-2 does not answer;"
-                        + " cache-3 copies the data of cache-0; cache-4 has not reached the present epoch yet;"
-                        + " cache-5 has no link to cache-3; cache-6 is joining and follows nobody yet");
+                        + " cache-3 is doing a full sync from cache-0; cache-4 has not reached the current " + "epoch yet;"
+                        + " cache-5 has no link to cache-3; cache-6 is joining and has no upstream yet");
     }
 
     @Test
@@ -200,7 +199,7 @@ final class ConditionReportTest {
     void a_set_that_is_being_changed_progresses() {
         Scene scene = Scene.of(SceneNode.master(0), SceneNode.replica(1), SceneNode.replica(2), SceneNode.replica(3));
 
-        assertThat(line(scene, ConditionType.PROGRESSING)).isEqualTo("Progressing True Scaling: nodes are leaving");
+        assertThat(line(scene, ConditionType.PROGRESSING)).isEqualTo("Progressing True Scaling: nodes are being removed");
     }
 
     @Test

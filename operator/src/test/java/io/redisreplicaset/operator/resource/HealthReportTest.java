@@ -30,8 +30,8 @@ final class HealthReportTest {
             AdmissionDenied    | pods "a" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot != true
             Forbidden          | pods is forbidden: User "operator" cannot create resource "pods" in API group ""
             WebhookFailing     | Internal error occurred: failed calling webhook "a": Connection refused
-            NameConflict       | Service cache exists and is not this set's
-            SecretInvalid      | Secret own has no key password: the nodes wait for their password
+            NameConflict       | Service cache already exists and is not owned by this set
+            SecretInvalid      | Secret own has no key password: add the password under that key
             SecretInvalid      | Secret own[password]: too long
             VolumeUnavailable  | Pod cache-1 does not start: FailedAttachVolume: Multi-Attach error
             PodStuck           | Pod cache-1 does not start: FailedCreatePodSandBox: no addresses

@@ -92,7 +92,7 @@ final class MemoryReportTest {
 
     @Test
     void a_full_sync_that_does_not_fit_is_quoted() {
-        String error = "could not take the copy of its master: the data needs about 286.1 MB";
+        String error = "could not load the full sync from its master: the data needs about 286.1 MB";
         Scene scene = Scene.of(
                 capped(), SceneNode.replica(1), SceneNode.replica(2).copying().failing(error));
 

@@ -168,7 +168,7 @@ final class StatusRecordCodecTest {
         assertThatThrownBy(() -> StatusRecordCodec.read("1", status))
                 .isInstanceOf(StatusRecordCodec.NewerStatus.class)
                 .hasMessage("status.failover." + field
-                        + " holds a word of a newer release: this operator leaves the set alone");
+                        + " has a value from a newer release, so this operator cannot manage the set. " + "Upgrade the operator");
     }
 
     @Test

@@ -107,9 +107,9 @@ final class CertificateRulesTest {
     @Test
     void refuses_a_certificate_outside_of_its_time() {
         assertThatThrownBy(() -> judge(good.files(), NOW.plus(Duration.ofDays(90))))
-                .hasMessageEndingWith("valid now, got a chain that ended at 2026-04-01T00:00:00Z");
+                .hasMessageEndingWith("valid now, got a chain that expired at 2026-04-01T00:00:00Z");
         assertThatThrownBy(() -> judge(good.files(), NOW.minus(Duration.ofDays(1))))
-                .hasMessageEndingWith("valid now, got one that begins at 2025-12-31T23:00:00Z");
+                .hasMessageEndingWith("valid now, got one that is not valid before 2025-12-31T23:00:00Z");
     }
 
     @Test

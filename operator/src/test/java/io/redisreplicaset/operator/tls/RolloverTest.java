@@ -70,7 +70,7 @@ final class RolloverTest {
     @Test
     void the_old_ca_is_trusted_until_no_node_may_show_its_certificate() {
         Credentials showing = foreign.trusting(both);
-        Step waiting = new Step.Wait("Waiting for cache-1 to show the new certificate");
+        Step waiting = new Step.Wait("Waiting for cache-1 to present the new certificate");
 
         assertThat(next(showing, foreign, having(showing), having(old.trusting(both))))
                 .isEqualTo(waiting);

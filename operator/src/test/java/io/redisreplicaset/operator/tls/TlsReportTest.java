@@ -29,7 +29,7 @@ final class TlsReportTest {
         assertThat(report.isReady()).isFalse();
         assertThat(report.warning()).contains(Reason.CERTIFICATE_REJECTED);
         assertThat(report.message())
-                .isEqualTo("why; the nodes keep their certificate, which ends at 2026-04-01T00:00:00Z");
+                .isEqualTo("why; the nodes keep their certificate, which expires at 2026-04-01T00:00:00Z");
     }
 
     @Test

@@ -35,8 +35,7 @@ final class ObservedChangesTest {
         see(SceneNode.replica(1));
 
         assertThat(see(SceneNode.replica(1).failing("could not apply 'hset' of its master")))
-                .containsExactly("ReplicationFailed cache-1: cache-1 could not apply 'hset' of its master; it copies"
-                        + " everything anew");
+                .containsExactly("ReplicationFailed cache-1: cache-1 could not apply 'hset' of its master; it " + "needs a full sync");
         assertThat(see(SceneNode.replica(1).failing("could not apply 'hset' of its master")))
                 .isEmpty();
         assertThat(see(SceneNode.replica(1))).isEmpty();
@@ -89,7 +88,7 @@ final class ObservedChangesTest {
         see(SceneNode.replica(1));
 
         assertThat(see(SceneNode.replica(1).inProcess(2)))
-                .containsExactly("NodeRestarted cache-1: cache-1 runs as a new process");
+                .containsExactly("NodeRestarted cache-1: cache-1 has restarted");
     }
 
     @Test
@@ -98,7 +97,7 @@ final class ObservedChangesTest {
 
         assertThat(see(SceneNode.replica(1).inProcess(2).notIntact()))
                 .containsExactly(
-                        "NodeRestarted cache-1: cache-1 runs as a new process, and may lack writes that it had");
+                        "NodeRestarted cache-1: cache-1 has restarted, and may have lost writes");
     }
 
     @Test
@@ -106,7 +105,7 @@ final class ObservedChangesTest {
         see(SceneNode.replica(1));
 
         assertThat(see(SceneNode.replica(1).onDisk("new").inProcess(2)))
-                .containsExactly("NodeReplaced cache-1: cache-1 is on another disk, and has to copy the data first");
+                .containsExactly("NodeReplaced cache-1: cache-1 has a new disk and needs a full sync");
     }
 
     @Test
@@ -140,7 +139,7 @@ final class ObservedChangesTest {
         see(SceneNode.master(0));
 
         assertThat(see(SceneNode.master(0).fenced(2)))
-                .containsExactly("NodeFenced cache-0: cache-0 takes no more writes: it promised epoch 2");
+                .containsExactly("NodeFenced cache-0: cache-0 no longer accepts writes: it promised epoch 2");
         assertThat(see(SceneNode.master(0).fenced(3)))
                 .as("it is fenced already")
                 .isEmpty();
@@ -176,7 +175,7 @@ final class ObservedChangesTest {
         see(SceneNode.master(0));
 
         assertThat(see(SceneNode.master(0).fenced(1)))
-                .containsExactly("NodeFenced cache-0: cache-0 takes no more writes: it heard of a later epoch");
+                .containsExactly("NodeFenced cache-0: cache-0 no longer accepts writes: it learned of a later epoch");
     }
 
     @Test
@@ -194,7 +193,7 @@ final class ObservedChangesTest {
     @Test
     void a_copy_is_told_with_its_upstream_as_long_as_it_goes_on() {
         assertThat(states(SceneNode.master(0), SceneNode.replica(1).copying(), SceneNode.replica(2)))
-                .containsExactly("NodeResyncing cache-1: cache-1 copies the data of cache-0");
+                .containsExactly("NodeResyncing cache-1: cache-1 is doing a full sync from cache-0");
         assertThat(states(SceneNode.master(0), SceneNode.replica(1), SceneNode.replica(2)))
                 .isEmpty();
     }
@@ -208,16 +207,16 @@ final class ObservedChangesTest {
     @Test
     void a_copy_of_somebody_elses_data_is_told_with_the_address() {
         assertThat(states(SceneNode.replica(1).following(6).copying()))
-                .containsExactly("NodeResyncing cache-1: cache-1 copies the data of 10.0.0.7:6379");
+                .containsExactly("NodeResyncing cache-1: cache-1 is doing a full sync from 10.0.0.7:6379");
     }
 
     @Test
     void another_number_of_nodes_is_told() {
         assertThat(ObservedChanges.ofScale(Scene.intent(3), Scene.intent(3))).isEmpty();
         assertThat(words(ObservedChanges.ofScale(Scene.intent(3), Scene.intent(5))))
-                .containsExactly("ScaledUp : From 3 to 5 nodes");
+                .containsExactly("ScaledUp : Scaling from 3 to 5 nodes");
         assertThat(words(ObservedChanges.ofScale(Scene.intent(5), Scene.intent(3))))
-                .containsExactly("ScaledDown : From 5 to 3 nodes");
+                .containsExactly("ScaledDown : Scaling from 5 to 3 nodes");
     }
 
     /// Looks as a coordinator does, and remembers what was said.

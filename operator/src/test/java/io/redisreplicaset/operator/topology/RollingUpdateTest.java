@@ -87,8 +87,7 @@ final class RollingUpdateTest {
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        "cache-2 could not apply 'hset' of its master: unknown command 'HSET'; no other node gets this"
-                                + " revision until it can",
+                        "cache-2 could not apply 'hset' of its master: unknown command 'HSET'; the update" + " is halted until this is fixed",
                         "cache-2"));
     }
 
@@ -245,7 +244,7 @@ final class RollingUpdateTest {
         assertThat(plan(set).actions())
                 .containsExactly(Action.emit(
                         Reason.ROLLING_UPDATE_HALTED,
-                        "cache-2 ended with code 1: tls-port: wanted 0; no other node is touched until it serves",
+                        "cache-2 ended with code 1: tls-port: wanted 0; the update is halted until it is " + "healthy",
                         "cache-2"));
     }
 

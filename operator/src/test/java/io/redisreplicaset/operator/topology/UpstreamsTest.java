@@ -157,7 +157,7 @@ final class UpstreamsTest {
         set.node(1).askedAt = set.now;
         assertThat(plan(set))
                 .containsExactly(new Action.WaitUntil(
-                        SetSketch.NOW.plusSeconds(1), "waiting for cache-1 and cache-2 to be level"));
+                        SetSketch.NOW.plusSeconds(1), "waiting for cache-1 and cache-2 to reach the same offset"));
 
         set.later(Duration.ofMillis(600));
         assertThat(plan(set)).contains(new Action.PollStatus("cache-1"), new Action.PollStatus("cache-2"));

@@ -40,12 +40,12 @@ final class ArchiveTest {
         assertThat(save(PATH, 3)).isEqualTo(new TransferResult(3, SHA256_OF_ABC));
 
         assertThat(store.resolve(PATH + ".sha256")).hasContent(SHA256_OF_ABC + "  a.rdb");
-        assertThatThrownBy(() -> archive().requireFree(PATH)).hasMessageContaining("no backup is overwritten");
+        assertThatThrownBy(() -> archive().requireFree(PATH)).hasMessageContaining("backups are never overwritten");
     }
 
     @Test
     void a_snapshot_that_breaks_off_leaves_nothing() {
-        assertThatThrownBy(() -> save(PATH, 4)).hasMessage("the snapshot broke off after 3 of 4 bytes");
+        assertThatThrownBy(() -> save(PATH, 4)).hasMessage("the snapshot was truncated after 3 of 4 bytes");
 
         assertThat(store.resolve("shop/cache")).isEmptyDirectory();
     }

@@ -127,7 +127,7 @@ final class S3StoreIT {
     @Test
     void a_snapshot_that_breaks_off_leaves_neither_object_nor_parts() throws IOException {
         assertThatThrownBy(() -> archive().save("cut.rdb", new ByteArrayInputStream(SNAPSHOT), SNAPSHOT.length + 1))
-                .hasMessageContaining("broke off");
+                .hasMessageContaining("was truncated");
 
         assertThat(server().objects()).noneMatch(path -> path.startsWith("cut"));
         assertThat(openUploads("cut.rdb")).isZero();

@@ -80,7 +80,7 @@ final class MigrateCommandTest {
         String left = node.engine.info(List.of("keyspace"));
         node.history();
 
-        assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here while they moved");
+        assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here during the transfer");
 
         assertThat(node.engine.info(List.of("keyspace"))).isEqualTo(left);
         assertThat(node.history()).isEmpty();
@@ -116,7 +116,7 @@ final class MigrateCommandTest {
                 }
             }
 
-            assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here while they moved");
+            assertThat(taken()).startsWith("-ERR 1 of the keys were changed or deleted here during the transfer");
             assertThat(client.send("EXISTS k")).isEqualTo(":1");
         }
     }

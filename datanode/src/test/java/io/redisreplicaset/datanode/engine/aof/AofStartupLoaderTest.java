@@ -52,13 +52,13 @@ final class AofStartupLoaderTest {
         AofNode first = AofNode.alone(directory);
         Files.writeString(first.part("1.incr.aof"), "*2\r\n$4");
         assertThat(AofNode.alone(directory, "aof-load-truncated no").log())
-                .contains("at offset 0: wanted a whole write, got 6 bytes");
+                .contains("at offset 0: expected a complete write, got 6 bytes");
 
         Files.createFile(first.part("2.incr.aof"));
         Files.writeString(
                 first.part("manifest"), "file appendonly.aof.2.incr.aof seq 2 type i\n", StandardOpenOption.APPEND);
 
-        assertThat(AofNode.alone(directory).log()).endsWith("and other parts follow it. Exiting.");
+        assertThat(AofNode.alone(directory).log()).endsWith("and it is not the last AOF file. Exiting.");
         assertThat(first.part("1.incr.aof")).hasSize(6);
     }
 
@@ -101,7 +101,7 @@ final class AofStartupLoaderTest {
         String sound = Files.readString(increment);
         first.ask("SET a late");
         Files.writeString(increment, Files.readString(increment).replace("late", "lame"));
-        assertThat(AofNode.member(directory).log()).contains("wanted checksum").endsWith("Exiting.");
+        assertThat(AofNode.member(directory).log()).contains("expected checksum").endsWith("Exiting.");
 
         Files.writeString(increment, sound);
         AofNode repaired = AofNode.member(directory);
@@ -159,7 +159,7 @@ final class AofStartupLoaderTest {
             public void failed(SnapshotFailure why) {}
         });
 
-        assertThat(refused.started().log()).contains("No snapshot can take the place of the append-only file");
+        assertThat(refused.started().log()).contains("Failed to save the RDB snapshot that replaces the AOF");
 
         assertThat(AofNode.member(directory).ask("GET a")).isEqualTo("\"1\"");
     }
@@ -256,7 +256,7 @@ final class AofStartupLoaderTest {
 
         AofNode again = AofNode.alone(directory);
 
-        assertThat(again.log()).contains("Going on without it");
+        assertThat(again.log()).contains("Skipping the command");
         assertThat(again.loaded.position()).isEmpty();
     }
 

@@ -275,7 +275,7 @@ final class AppendOnlyFileTest {
         aof.node.core.memoryUse().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
 
         assertThat(aof.ask("EVAL " + "redis.call('incr','n');".repeat(3000) + " 0"))
-                .startsWith("-OOM one script or transaction changes more");
+                .startsWith("-OOM the changes of this script or transaction are too large");
     }
 
     @Test

@@ -118,7 +118,7 @@ final class MemberCommandsTest {
     void the_profile_may_change_what_clients_may_not_and_moves_their_bounds() {
         WiredNode node = master("maxmemory 10mb");
         assertThat(node.ask("CONFIG SET maxmemory 20mb"))
-                .endsWith("wanted at most 10485760 on a member of a set, got 20971520. Set it in spec.config");
+                .endsWith("expected at most 10485760 on a member of a set, got 20971520. Set it in spec.config");
 
         node.engine.config.setFromProfile(List.of("maxmemory", "30mb", "min-replicas-max-lag", "5"));
 

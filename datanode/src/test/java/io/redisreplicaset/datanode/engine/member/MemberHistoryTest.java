@@ -63,11 +63,11 @@ final class MemberHistoryTest {
         assertThat(history.markerApplied(foreign, 100)).isFalse();
         assertThat(history.mayReplaceDataBy(Optional.of(foreign), 100)).isFalse();
 
-        String why = " refused: setId of the %s: wanted 'set-1' (the configuration), got 'other'";
+        String why = " refused: setId of the %s: expected 'set-1' (the configuration), got 'other'";
         assertThat(node.engine.logged)
                 .endsWith(
-                        "Marker" + why.formatted("marker"),
-                        "Marker" + why.formatted("marker"),
+                        "Epoch marker" + why.formatted("marker"),
+                        "Epoch marker" + why.formatted("marker"),
                         "Snapshot" + why.formatted("snapshot"));
     }
 

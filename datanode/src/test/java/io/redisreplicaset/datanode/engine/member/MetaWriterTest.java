@@ -102,9 +102,9 @@ final class MetaWriterTest {
         assertThat(writer.queue().lastError()).isEmpty();
         assertThat(logged)
                 .containsExactly(
-                        "node.meta can't be written, so nothing can be promised; this is tried again:"
+                        "node.meta can't be written, so this node can't vote in a failover; retrying:"
                                 + " No space left on device",
-                        "node.meta is written again");
+                        "node.meta is writable again");
         assertThat(writer.queue().idleNanos(clock.nanos())).isEqualTo(MetaQueue.PROBE_INTERVAL_NANOS);
     }
 

@@ -191,7 +191,7 @@ final class ReplicaSnapshotsTest {
         node.core.keyspace().memory().prepare(1L << 40);
         turns(2);
         assertThat(((FakeConnection) replica.client().connection()).isClosed).isTrue();
-        assertThat(node.logged.toString()).contains("Full sync given up: changes came faster");
+        assertThat(node.logged.toString()).contains("Full sync aborted: writes outpaced the snapshot");
         // It comes back, and waits until there is hope.
         ReplicaPeer again = replica(true);
         turns(2);
@@ -230,7 +230,7 @@ final class ReplicaSnapshotsTest {
 
         assertThat(roster.attached()).containsExactly(ours);
         assertThat(((FakeConnection) other.client().connection()).isClosed).isTrue();
-        assertThat(node.logged.toString()).contains("fields of hashes expire here from now on");
+        assertThat(node.logged.toString()).contains("the data now has hash field TTLs");
         turns(5);
         assertThat(digestOf(taken(ours))).isNotEqualTo("0".repeat(40));
     }

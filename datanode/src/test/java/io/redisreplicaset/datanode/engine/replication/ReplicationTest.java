@@ -114,7 +114,7 @@ final class ReplicationTest {
         node.ask("HEXPIRE h 100 FIELDS 1 f");
         FakeReplica replica = new FakeReplica(node, 7002);
 
-        assertThat(replica.asks("PSYNC ? -1")).startsWith("-NOMASTERLINK Fields of hashes expire here");
+        assertThat(replica.asks("PSYNC ? -1")).startsWith("-NOMASTERLINK The data has hash fields with TTLs");
         replica.client.send("REPLCONF capa hash-field-expiry");
 
         assertThat(replica.asks("PSYNC ? -1")).startsWith("+FULLRESYNC ");

@@ -302,7 +302,7 @@ final class UncommittedMessagesTest {
 
         ClientUnderTest subscriber = arrives(third, state);
 
-        assertThat(subscriber.received()).startsWith("-READONLY ").contains("writes have not come here");
+        assertThat(subscriber.received()).startsWith("-READONLY ").contains("writes that did not reach the new master");
         assertThat(subscriber.isGone()).isTrue();
     }
 }

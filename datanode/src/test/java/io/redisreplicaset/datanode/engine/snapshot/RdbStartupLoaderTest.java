@@ -133,7 +133,7 @@ final class RdbStartupLoaderTest {
         assertThat(loaded).isEmpty();
         assertThat(node.logged.getLast())
                 .startsWith("Internal error in RDB " + disk.file() + ", offset ")
-                .contains(": wanted more bytes (the rest of a record), got the end. ")
+                .contains(": expected more bytes (the rest of a record), got the end. ")
                 .endsWith("Terminating server after rdb file reading failure.");
         assertThat(disk.file()).hasBinaryContent(half);
     }
@@ -144,7 +144,7 @@ final class RdbStartupLoaderTest {
         Files.write(disk.file(), snapshot);
         load();
         assertThat(heard).containsExactly("exit 1");
-        assertThat(node.logged.getLast()).contains("wanted checksum ").contains("CRC error");
+        assertThat(node.logged.getLast()).contains("expected checksum ").contains("CRC error");
     }
 
     @Test
@@ -152,7 +152,7 @@ final class RdbStartupLoaderTest {
         Files.write(disk.file(), new byte[0]);
         load();
         assertThat(heard).containsExactly("exit 1");
-        assertThat(node.logged.getLast()).contains("offset 0: wanted more bytes");
+        assertThat(node.logged.getLast()).contains("offset 0: expected more bytes");
     }
 
     @Test
@@ -207,7 +207,7 @@ final class RdbStartupLoaderTest {
                 .contains(
                         "the data needs",
                         "and this node has 256.0 MB for it. Raise the memory limit",
-                        "It stays as it is, and is tried again");
+                        "The file is unchanged. Retrying the load");
 
         memory.free(obstacle);
         node.clock.advanceMillis(300_000);

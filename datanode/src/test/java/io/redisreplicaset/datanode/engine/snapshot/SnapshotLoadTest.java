@@ -170,7 +170,7 @@ final class SnapshotLoadTest {
         byte[] twice = HexBytes.of("5245444953 30303130 FE00 00 016B 0176 00 016B 0177 FF 0000000000000000");
         SnapshotLoad load = load(ASIDE, twice);
         assertThat(load.state()).isEqualTo(State.FAILED);
-        assertThat(load.failure()).contains("wanted each key once, got key 'k' of database 0 again");
+        assertThat(load.failure()).contains("expected each key once, got key 'k' of database 0 again");
     }
 
     @Test
@@ -188,7 +188,7 @@ final class SnapshotLoadTest {
         byte[] beyond = HexBytes.of("5245444953 30303130 FE10 00 016B 0176 FF 0000000000000000");
         SnapshotLoad load = load(ASIDE, beyond);
         assertThat(load.state()).isEqualTo(State.FAILED);
-        assertThat(load.failure()).contains("wanted a database from 0 to 15 (`databases`), got database 16");
+        assertThat(load.failure()).contains("expected a database from 0 to 15 (`databases`), got database 16");
     }
 
     @Test

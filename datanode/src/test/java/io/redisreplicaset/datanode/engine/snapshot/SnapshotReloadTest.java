@@ -142,7 +142,7 @@ final class SnapshotReloadTest {
         node.set(0, "c", "kept");
         assertThatThrownBy(() -> reload.reload(false, false, false))
                 .isInstanceOf(ErrorReply.class)
-                .hasMessageContaining("wanted each key once, got key 'a' of database 0 again");
+                .hasMessageContaining("expected each key once, got key 'a' of database 0 again");
         reload.reload(false, false, true);
         assertThat(node.get(0, "a")).isEqualTo("1");
         assertThat(node.get(0, "c")).isEqualTo("kept");

@@ -126,7 +126,7 @@ final class SnapshotSchedulerTest {
         begin();
         node.core.keyspace().memory().prepare(1L << 40);
         disk.turns(1);
-        assertThat(heard).contains("one has none: changes came too fast", "two has none: changes came too fast");
+        assertThat(heard).contains("one has none: out of copy-on-write memory", "two has none: out of copy-on-write memory");
         assertThat(disk.walks.isIdle()).isTrue();
         assertThat(disk.walks.mayBegin(node.clock.nanos())).isFalse();
         node.clock.advanceMillis(5000);
@@ -212,7 +212,7 @@ final class SnapshotSchedulerTest {
         begin();
         assertThatThrownBy(() -> disk.turns(2))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("fault of its own");
+                .hasMessageContaining("unexpected exception in the snapshot thread");
     }
 
     @Test

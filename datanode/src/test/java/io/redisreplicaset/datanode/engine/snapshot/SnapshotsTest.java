@@ -313,7 +313,7 @@ final class SnapshotsTest {
                 .contains("rdb_bgsave_in_progress:0", "rdb_last_bgsave_status:ok", "rdb_changes_since_last_save:2");
         assertThat(disk.snapshots.failedToSave()).isFalse();
         assertThat(disk.temporaries()).isEmpty();
-        assertThat(node.logged.toString()).contains("Background saving ended early, and is tried again");
+        assertThat(node.logged.toString()).contains("Background saving ended early, and will be retried");
 
         disk.tick();
         assertThat(disk.info()).contains("rdb_saves:1");

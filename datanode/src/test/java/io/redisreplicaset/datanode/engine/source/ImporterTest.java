@@ -59,7 +59,7 @@ final class ImporterTest {
 
         assertThat(node.order("SOURCE set-1 2 LINK " + good)).startsWith("-NOTMASTER ");
         assertThat(source.order("LINK " + ImportUnderTest.sealed("another", ImportUnderTest.ACCESS)))
-                .startsWith("-ERR the access is not sealed");
+                .startsWith("-ERR the source's connection settings are not sealed");
         assertThat(source.order("LINK " + ImportUnderTest.sealed(WiredNode.SET_PASSWORD, "host h\nport 0")))
                 .startsWith("-BADSOURCE port");
         assertThat(source.order("LINK")).isEqualTo("-ERR syntax error");
@@ -332,8 +332,8 @@ final class ImporterTest {
         "AUTH secret, -WRONGPASS no, answers WRONGPASS no",
         "INFO replication, -NOPERM no, answers NOPERM no",
         "INFO replication, +OK, wanted master_replid",
-        "AUTH secret, HTTP/1.1 400, does not answer as a Redis does",
-        "AUTH secret, '+OK\r\n+OK', says what nobody has asked for"
+        "AUTH secret, HTTP/1.1 400, sent an invalid RESP reply",
+        "AUTH secret, '+OK\r\n+OK', sent an unexpected reply"
     })
     void a_line_that_is_of_no_use_is_closed_and_the_status_tells_why(String request, String answer, String why) {
         source.order("BEGIN");

@@ -178,7 +178,7 @@ final class SourceSessionTest {
         source.answer();
 
         assertThat(source.answer()).containsExactly(UNPAUSE);
-        assertThat(node.status("cutoverNote")).isEqualTo("the source can't be closed for writes: NOPERM no");
+        assertThat(node.status("cutoverNote")).isEqualTo("can't block writes on the source: NOPERM no");
         assertIsClosed();
     }
 

@@ -120,7 +120,7 @@ final class UpstreamStreamTest {
 
         assertThat(stream.applyError())
                 .isEqualTo(new ApplyError(
-                        "can't continue its history with the marker of its master", ApplyError.Kind.FOREIGN_MARKER));
+                        "rejected an epoch marker from its master that does not continue its replication " + "stream", ApplyError.Kind.FOREIGN_MARKER));
         assertThat(node.history()).containsExactly("SET key 1");
     }
 

@@ -70,7 +70,7 @@ final class CommandReaderTest {
 
             assertThatThrownBy(() -> read(bytes, lastEnd, 64), "bit %d of byte %d", bit % 8, bit / 8)
                     .isInstanceOf(AofFormatException.class)
-                    .hasMessageMatching("(?s)at offset \\d+: wanted .+, got .+");
+                    .hasMessageMatching("(?s)at offset \\d+: expected .+, got .+");
         }
     }
 

@@ -33,7 +33,7 @@ final class ManifestTextTest {
                 "file a seq 1 type i\nfile b seq 2 type h\n"
             })
     void what_is_no_manifest_is_refused_with_its_line(String text) {
-        assertThatThrownBy(() -> ManifestText.parse(text)).hasMessageMatching(".+ in line \\d: wanted .+, got .+");
+        assertThatThrownBy(() -> ManifestText.parse(text)).hasMessageMatching(".+ in line \\d: expected .+, got .+");
     }
 
     @Test

@@ -63,6 +63,6 @@ final class LibrariesPayloadTest {
 
         assertThatThrownBy(() -> read(payload))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessageContaining("a library of functions of at most");
+                .hasMessageContaining("a function library of at most");
     }
 }

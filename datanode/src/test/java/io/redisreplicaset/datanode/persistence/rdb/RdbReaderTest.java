@@ -159,7 +159,7 @@ final class RdbReaderTest {
     void refuses_a_wrong_checksum_with_both_numbers() {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FF 0100000000000000")))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessageContaining("offset 10: wanted checksum ")
+                .hasMessageContaining("offset 10: expected checksum ")
                 .hasMessageContaining("got 1: CRC error, the bytes before it are damaged");
     }
 
@@ -200,7 +200,7 @@ final class RdbReaderTest {
         byte[] file = magic.getBytes(java.nio.charset.StandardCharsets.US_ASCII);
         assertThatThrownBy(() -> ReadSnapshot.of(file))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessageContaining("offset 0: wanted")
+                .hasMessageContaining("offset 0: expected")
                 .hasMessageContaining("'" + magic + "'");
     }
 
@@ -208,7 +208,7 @@ final class RdbReaderTest {
     void refuses_an_opcode_that_nobody_writes() {
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FE00 C8")))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessage("offset 11: wanted an opcode or a type of a value that this release knows, got 0xc8");
+                .hasMessage("offset 11: expected a supported opcode or value type, got 0xc8");
     }
 
     @Test
@@ -219,7 +219,7 @@ final class RdbReaderTest {
                 .hasMessageContaining("the end");
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FE00 00 C3 02 8040000000 0061")))
                 .isInstanceOf(RdbFormatException.class)
-                .hasMessageContaining("wanted at most 176 bytes out of 2 packed ones, got 1073741824");
+                .hasMessageContaining("expected at most 176 bytes out of 2 compressed bytes, got 1073741824");
     }
 
     @ParameterizedTest

@@ -101,7 +101,7 @@ final class SnapshotReaderTest {
         for (String bad : new String[] {"", "$", "$-1", "$x", "123", "$EOF:", "$EOF:short", "$EOF:" + MARK + "x"}) {
             assertThat(SnapshotFraming.parse(bad)).as(bad).isEmpty();
         }
-        assertThatThrownBy(() -> new UntilMark("short")).hasMessage("end mark: wanted 40 bytes, got 5: 'short'");
-        assertThatThrownBy(() -> new OfLength(-1)).hasMessage("snapshot length: wanted 0 or more, got -1");
+        assertThatThrownBy(() -> new UntilMark("short")).hasMessage("end mark: expected 40 bytes, got 5: 'short'");
+        assertThatThrownBy(() -> new OfLength(-1)).hasMessage("snapshot length: expected 0 or more, got -1");
     }
 }
