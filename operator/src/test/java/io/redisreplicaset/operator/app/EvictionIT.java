@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The set's budget meets what a drain does. Real API server, real nodes, and Kubernetes' own controller of budgets,
-/// which has to learn the number of pods from the set's scale.
+/// Evicts pods, as a drain does, against the set's PodDisruptionBudget. Uses a real API server, real data nodes and the
+/// real disruption controller, which must read the pod count from the set's scale subresource.
 final class EvictionIT {
     private static final String NAMESPACE = "drained";
 
@@ -37,7 +37,7 @@ final class EvictionIT {
             List<String> replicas = set.roles().keySet().stream()
                     .filter(name -> !name.equals(master))
                     .toList();
-            // So that the evicted pod stays away for as long as the test needs.
+            // Pause the set so that the operator does not recreate the evicted pod yet.
             set.patch("{paused: true}");
             await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
 
@@ -56,7 +56,7 @@ final class EvictionIT {
         return drain.pods().inNamespace(NAMESPACE).withName(pod).evict();
     }
 
-    /// A refused eviction is an answer, and no reason to ask again.
+    /// Returns a client that does not retry, because a refused eviction is a result that the test checks.
     private static KubernetesClient withoutRetries() {
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(SERVER.client().getConfiguration())
@@ -66,7 +66,7 @@ final class EvictionIT {
     }
 
     private static Process budgetController(Path directory) throws IOException {
-        // It learns of kinds when it starts, and then only twice a minute.
+        // Apply the CRD first: the controller discovers kinds at startup, and then only every 30 seconds.
         CommittedCrd.apply(SERVER.client(), CommittedCrd.read());
         Path kubeconfig = Kubectl.of(SERVER.client().getConfiguration(), NAMESPACE, directory)
                 .kubeconfig();

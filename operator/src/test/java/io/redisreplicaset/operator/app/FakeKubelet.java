@@ -27,15 +27,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// What a kubelet is to the operator: it runs the process that a pod asks for, a real data node, on a loopback address
-/// of the pod's own; starts it again when it has ended; and tells the API server how it is. Everything else of a
-/// kubelet is left out.
+/// A minimal kubelet. It runs a real data node process for each pod on the pod's own address on the loopback interface,
+/// restarts the process when it exits, and reports the pod status to the API server.
 @NullMarked
 final class FakeKubelet implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final String ADMIN = ":9121/readyz";
 
-    /// As in the pod's own probe: a process that stalls for a moment is as ready as before.
+    /// Matches the pod's readiness probe, so a process that stalls briefly stays ready.
     private static final int PROBE_MILLIS = 1000;
 
     private static final int PROBE_FAILURES = 2;
@@ -52,18 +51,18 @@ final class FakeKubelet implements AutoCloseable {
     private volatile Path program;
     private volatile boolean isClosed;
 
-    /// @param program the data node
-    /// @param directory for the disks
+    /// @param program the data node executable
+    /// @param directory holds the pods' volumes
     FakeKubelet(KubernetesClient client, String namespace, Path program, Path directory) {
         this(client, namespace, program, directory, LOOK);
     }
 
-    /// @param period between two looks at the pods, and between two probes
+    /// @param period the interval between pod syncs, and between readiness probes
     FakeKubelet(KubernetesClient client, String namespace, Path program, Path directory, Duration period) {
         this(client, namespace, program, directory, period, new PodAddresses());
     }
 
-    /// A kubelet for another namespace, whose pods get other addresses than these.
+    /// Creates a kubelet for another namespace, whose pod IPs do not overlap with this kubelet's.
     FakeKubelet beside(String otherNamespace, Path otherDirectory) {
         return new FakeKubelet(client, otherNamespace, program, otherDirectory, period, addresses.share());
     }
@@ -85,7 +84,7 @@ final class FakeKubelet implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("kubelet").start(this::run);
     }
 
-    /// Another release of the data node, for the processes that are still to come.
+    /// Sets the data node executable for processes that start from now on.
     void startsFromNowOn(Path other) {
         program = other;
     }
@@ -97,10 +96,10 @@ final class FakeKubelet implements AutoCloseable {
                 .forEach(container -> container.process.destroyForcibly());
     }
 
-    /// As on a machine that has dropped off the network: the pod's process is frozen, and nothing about the pod is
-    /// reported or carried out any more.
+    /// Simulates the loss of the pod's Kubernetes node: freezes the process, and stops syncing the pod and its
+    /// status.
     ///
-    /// @return lets the process run again, whether or not its pod still exists
+    /// @return an action that resumes the process, whether or not its pod still exists
     Runnable lose(Pod pod) {
         String uid = pod.getMetadata().getUid();
         Process process = Objects.requireNonNull(containers.get(uid)).process;
@@ -123,8 +122,8 @@ final class FakeKubelet implements AutoCloseable {
         }
     }
 
-    /// The next round comes whatever went wrong in this one: without a kubelet every wait would be in vain, and nobody
-    /// would know why.
+    /// Syncs all pods. A failure is only logged: if the kubelet thread died, tests would time out with no visible
+    /// cause.
     private void lookAtAll() {
         try {
             client.pods()
@@ -161,7 +160,7 @@ final class FakeKubelet implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (KubernetesClientException gone) {
-            // The next look tells.
+            // The next sync retries.
         }
     }
 
@@ -171,7 +170,7 @@ final class FakeKubelet implements AutoCloseable {
                 .orElse(pod.getMetadata().getUid()));
     }
 
-    /// Jobs run only when a test says so.
+    /// Returns the Job runner. Jobs run only when a test calls it.
     FakeTransfers transfers() {
         return transfers;
     }
@@ -208,21 +207,21 @@ final class FakeKubelet implements AutoCloseable {
         private int restarts;
         private String told = "";
 
-        /// The one that said so.
+        /// The process that passed the readiness probe.
         private volatile @Nullable Process ready;
 
         Container(Pod pod, String address) throws IOException {
             this.pod = pod;
             this.address = address;
             this.disk = disk(pod);
-            // A pod that no scheduler has bound is gone at once when it is deleted, and its process still has the disk.
+            // An unscheduled pod is deleted immediately, so its process may still be using the volume.
             containers.values().stream()
                     .filter(earlier -> earlier.disk.equals(disk))
                     .forEach(earlier -> {
                         earlier.process.destroy();
                         earlier.process.onExit().join();
                     });
-            // These belong to a pod, not to its PVC.
+            // These files belong to the pod, so they must not survive on its PVC.
             for (String file : List.of("internal", "password", "profile", "copy")) {
                 Files.deleteIfExists(disk.resolve(file));
             }
@@ -265,7 +264,7 @@ final class FakeKubelet implements AutoCloseable {
             return builder.start();
         }
 
-        /// The volume of that name, as a file. It is never renewed: a kubelet does that up to a minute late.
+        /// Writes a Secret volume to a file. The file is never refreshed, because a real kubelet can lag by a minute.
         private Path secret(String volume, String key) throws IOException {
             if (Files.exists(disk.resolve(volume))) {
                 return disk.resolve(volume);
@@ -283,7 +282,7 @@ final class FakeKubelet implements AutoCloseable {
                     Base64.getDecoder().decode(secret.getData().get(key)));
         }
 
-        /// Tells what has changed.
+        /// Reports status changes, and restarts the process if it has exited.
         void look() throws IOException {
             boolean isAlive = process.isAlive();
             boolean isReady = isAlive && process.equals(ready);
@@ -334,7 +333,7 @@ final class FakeKubelet implements AutoCloseable {
                     .build();
         }
 
-        /// Beside the looks: a node that does not answer must not hold up what is told of the others.
+        /// Runs on its own thread, so an unresponsive data node does not delay the status of other pods.
         private void probe() {
             int failures = 0;
             try {

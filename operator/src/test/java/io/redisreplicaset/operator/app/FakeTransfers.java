@@ -21,8 +21,8 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// What kubelet and Job controller do with a container of the operator's image. The real command runs, in this process,
-/// with its Secrets as folders and with addresses in the place of names.
+/// Stands in for the kubelet and the Job controller for containers of the operator image. Runs the real command in this
+/// process, with Secrets written to directories and host names replaced by pod IPs.
 @NullMarked
 record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
     /// Runs the init container of a pod, if it has one. One that has failed is not run again.
@@ -45,7 +45,7 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
         return end.getReady();
     }
 
-    /// Runs each Job that has no pod yet, to its end.
+    /// Runs each Job that has no pod yet to completion.
     void runJobs() throws IOException {
         for (Job job : client.batch().v1().jobs().inNamespace(namespace).list().getItems()) {
             var template = job.getSpec().getTemplate();
@@ -70,7 +70,7 @@ record FakeTransfers(KubernetesClient client, String namespace, Path folder) {
         }
     }
 
-    /// @param items none for all keys
+    /// @param items the keys to mount; empty mounts all keys
     private static void mount(Secret secret, List<KeyToPath> items, Path place) throws IOException {
         List<KeyToPath> all = secret.getData().keySet().stream()
                 .map(key -> new KeyToPath(key, null, key))

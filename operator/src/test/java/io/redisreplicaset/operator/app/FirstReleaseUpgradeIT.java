@@ -156,7 +156,7 @@ final class FirstReleaseUpgradeIT {
         awaitSourceState(copy, SourceState.FOLLOWING);
         assertThat(call(inMemory.set(), "SET", "written", "during the import")).isEqualTo("OK");
         String digest = call(inMemory.set(), "DEBUG", "DIGEST");
-        // That release cannot be closed for writes, so the manual says to stop the writers instead.
+        // The operator cannot block writes on the first release, so the manual says to stop the writers instead.
         copy.annotate("cutover", "unfenced");
         awaitSourceState(copy, SourceState.CUT_OVER);
 

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/// Judges a set with the kstatus library and with the Lua check that is shipped for Argo CD.
+/// Evaluates a set's health with the kstatus library and with the Lua check that is shipped for Argo CD.
 record GitOpsHealth(Path program) {
     static GitOpsHealth build(Path directory) throws IOException, InterruptedException {
         Path program = directory.resolve("health");

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The way of `docs/import.md`, from a real redis-server with TLS and a user, over a real API server.
+/// Follows `docs/import.md` on a real API server. The source is a real redis-server with TLS and an ACL user.
 final class ImportIT {
     private static final String NAMESPACE = "import";
 
@@ -66,7 +66,7 @@ final class ImportIT {
                 loseTheMaster(kubelet, redis);
                 beRefusedTheFence(kubectl, redis);
             }
-            // Two that know nothing of what was before.
+            // Two new operators run at once, with none of the first one's in-memory state.
             try (OperatorProcess _ = operator("second");
                     OperatorProcess _ = operator("third")) {
                 cutOver(kubectl, redis, writers);
@@ -158,7 +158,7 @@ final class ImportIT {
         redis.ask("ACL", "SETUSER", "importer", "+config|set");
     }
 
-    /// On a machine that stalls, a cut-over may be given up: then the command says so, and is given again.
+    /// Retries the command, because a stall of the test machine can abort a cut-over.
     private void cutOver(Kubectl kubectl, RealRedis redis, MovingWriters writers) throws IOException {
         await().atMost(PATIENCE.multipliedBy(2))
                 .untilAsserted(() ->
@@ -197,7 +197,8 @@ final class ImportIT {
         }
     }
 
-    /// By the port that the Service leads to. It asks no API server, which would count as a wait of the client.
+    /// Connects to the target port of the master Service. The address is cached, because an API request would count
+    /// as client latency.
     private NodeConnection master() throws IOException {
         return open(masterAddress, NodePorts.MASTER);
     }

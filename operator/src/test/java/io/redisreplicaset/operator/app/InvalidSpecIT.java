@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A wrong spec gets past the API server, to a set that runs. Real API server, real nodes.
+/// An invalid spec gets past API validation and reaches a running set. Uses a real API server and real data nodes.
 final class InvalidSpecIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

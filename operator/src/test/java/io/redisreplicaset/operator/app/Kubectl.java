@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `kubectl rrs` of a user whose kubeconfig leads to one namespace.
+/// Runs `kubectl rrs` with a kubeconfig whose context selects one namespace.
 record Kubectl(Path kubeconfig) {
-    /// @param printed both streams
+    /// @param printed stdout and stderr combined
     record Result(int code, String printed) {}
 
     static Kubectl of(Config config, String namespace, Path directory) throws IOException {
@@ -28,7 +28,7 @@ record Kubectl(Path kubeconfig) {
                         config.getMasterUrl(), config.getOauthToken(), namespace)));
     }
 
-    /// In this process, which is faster.
+    /// Runs the plugin in this process, which is faster than launching it.
     Result run(String command, String... more) {
         StringWriter printed = new StringWriter();
         List<String> words = new ArrayList<>(List.of(command, "--kubeconfig", kubeconfig.toString()));
@@ -40,7 +40,7 @@ record Kubectl(Path kubeconfig) {
         return new Result(code, printed.toString());
     }
 
-    /// By the launcher, as kubectl starts it.
+    /// Runs the plugin through its launcher, as kubectl does.
     Result launch(String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(words));
         command.addFirst(

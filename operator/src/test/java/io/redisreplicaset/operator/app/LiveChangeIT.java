@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Settings, users, passwords and resources of one running set change, over a real API server and real nodes.
+/// Changes the settings, users, passwords and resources of a running set, with a real API server and real data nodes.
 final class LiveChangeIT {
     private static final String NAMESPACE = "live";
     private static final String SHOP = "users: [{name: shop, rules: '~cart:* +get', secretRef: {name: shop}}]";
@@ -100,7 +100,7 @@ final class LiveChangeIT {
                         .doesNotContain("NodeRestarted"));
     }
 
-    /// The files that are mounted still have what the pod was made with.
+    /// Restarts a replica whose mounted Secret files still have their content from pod creation.
     private void restartWithoutAnOperator(FakeKubelet kubelet) {
         kubelet.kill(set.master().equals("cache-1") ? "cache-2" : "cache-1");
         await().atMost(PATIENCE)
@@ -174,7 +174,7 @@ final class LiveChangeIT {
                         assertThat(askAll(login, command)).hasSize(3).allMatch(reply -> reply.startsWith(beginning)));
     }
 
-    /// The reply of each node, or why it refuses the login.
+    /// Returns each data node's reply to the command, or its AUTH error.
     private List<String> askAll(String login, String command) throws IOException {
         List<String> replies = new ArrayList<>();
         for (Pod pod : pods().toList()) {

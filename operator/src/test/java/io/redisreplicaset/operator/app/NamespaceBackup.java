@@ -62,12 +62,12 @@ record NamespaceBackup(KubernetesClient client, RedisReplicaSet set, List<HasMet
         }
     }
 
-    /// What `kubectl delete --cascade=orphan` does to the children.
+    /// Removes the children's owner references, like `kubectl delete --cascade=orphan`.
     void orphanChildren() {
         children.forEach(child -> removeFromMetadata(child, "ownerReferences"));
     }
 
-    /// What the garbage collector does to children whose owner does not exist.
+    /// Deletes the children that have an owner reference, as the garbage collector does once the owner is gone.
     void deleteOwnedChildren() {
         children.stream()
                 .filter(child -> !child.getMetadata().getOwnerReferences().isEmpty())

@@ -186,7 +186,7 @@ final class NodeLossIT {
         try {
             here.set().create("{replicas: 3, durability: Quorum, " + fields + "}");
             here.set().awaitRunning();
-            // The shared node comes last: until then another one would look free.
+            // Bind to the shared Kubernetes node last, or the operator would see another one as free in the meantime.
             for (int ordinal = hosts.length - 1; ordinal >= 0; ordinal--) {
                 bind(pod(here, "cache-" + ordinal), hosts[ordinal]);
             }

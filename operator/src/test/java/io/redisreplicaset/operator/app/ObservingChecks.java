@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/// What people see of a set of three whose master was killed, and which is whole again.
+/// Checks the dashboard, metrics and kubectl plugin after a three-node set has recovered from a killed master.
 record ObservingChecks(OperatedSet set) {
     void thePageShowsTheFailover(String address, String killed) throws IOException {
         PageVisit page = new PageVisit(address);
@@ -57,7 +57,7 @@ record ObservingChecks(OperatedSet set) {
             Kubectl.Result status = kubectl.launch("status", "cache");
             assertThat(status.printed()).contains("/cache is Running", "\n" + set.master() + " ", "─ " + killed);
             assertThat(status.code()).isZero();
-            // Nor does an API server pass requests on to a loopback address.
+            // The API server does not proxy requests to loopback addresses.
             if (isRouted()) {
                 assertThat(status.printed()).containsPattern(killed + " +replica +true +up +[1-9]\\d* +0 B");
             }
@@ -104,7 +104,7 @@ record ObservingChecks(OperatedSet set) {
                 .contains("already exists");
     }
 
-    /// On a machine that stalls, a switchover may be given up: then the command says so, and is given again.
+    /// Retries the command, because a stall of the test machine can abort a switchover.
     void thePluginPromotes(Kubectl kubectl, String node) {
         await().atMost(PATIENCE.multipliedBy(2))
                 .untilAsserted(
@@ -113,13 +113,13 @@ record ObservingChecks(OperatedSet set) {
         assertThat(set.master()).isEqualTo(node);
     }
 
-    /// Only root can give pods addresses that an EndpointSlice may hold.
+    /// Whether the pod IPs are valid in an EndpointSlice. Assigning such addresses requires root.
     private boolean isRouted() {
         return set.client().pods().inNamespace(set.namespace()).list().getItems().stream()
                 .allMatch(pod -> PodAddresses.isForEndpoints(pod.getStatus().getPodIP()));
     }
 
-    /// Each password, plain and as a Secret holds it.
+    /// Returns each password, both plain and Base64-encoded.
     private List<String> secrets() {
         List<String> passwords = set.client().secrets().inNamespace(set.namespace()).list().getItems().stream()
                 .map(Secret::getData)

@@ -35,10 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Each kind of write is refused in turn, and the refusal reaches `phaseReason`, a condition and an Event. Real API
 /// server, real data nodes, and an operator with the rights of the shipped ClusterRole.
 final class ObstaclesIT {
-    /// Of the namespace, the operator's user, its role and the policy.
+    /// The name of the namespace, the operator's user, its role and the admission policy.
     private static final String NAME = "obstructed";
 
-    /// The writes of a new set, in the order in which they stand in its way.
+    /// The writes that a new set needs, in the order in which their denials block it.
     private static final List<String> CREATIONS = List.of(
             "serviceaccounts.CREATE",
             "services.CREATE",
@@ -57,7 +57,7 @@ final class ObstaclesIT {
     private final OperatedSet set = new OperatedSet(client, NAME);
     private int rounds;
 
-    /// Other tests share the server.
+    /// Deletes the cluster-wide rules, because other tests share the API server.
     @AfterEach
     void liftRules() {
         rules.forEach(rule -> client.resource(rule).delete());
@@ -104,7 +104,7 @@ final class ObstaclesIT {
             HasMetadata quota = create("""
                     {apiVersion: v1, kind: ResourceQuota, metadata: {name: team, namespace: crowded},
                      spec: {hard: {pods: "0"}}}""");
-            // No controller runs that would compute it.
+            // No quota controller runs, so the test sets the quota's status.
             client.resource(quota).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), """
                     {"status": {"hard": {"pods": "0"}, "used": {"pods": "0"}}}""");
             awaitObstacle(here, "QuotaExceeded", "Raise the ResourceQuota");
@@ -135,7 +135,7 @@ final class ObstaclesIT {
                 }
             }
 
-            // Reconciles of one name run in turn, and Events are written in order.
+            // Reconciles of one name are serialized and Events are written in order, so Paused follows any warning.
             here.set().create("{paused: true}");
             await().atMost(PATIENCE).until(() -> here.set().reasons().contains("Paused"));
 
@@ -143,7 +143,7 @@ final class ObstaclesIT {
         }
     }
 
-    /// The creation of a ServiceAccount waits from now on until its connection to that socket is closed.
+    /// Installs a webhook that blocks each ServiceAccount creation until its connection to `webhook` is closed.
     private void holdServiceAccounts(ServerSocket webhook) throws IOException {
         rules.add(create("""
                 apiVersion: admissionregistration.k8s.io/v1
@@ -197,7 +197,7 @@ final class ObstaclesIT {
         refuse(here, "redisreplicasets.UPDATE", () -> set.annotate("switchover-to", "cache-0"));
     }
 
-    /// The EndpointSlice is right, and leads nowhere without its Service.
+    /// Without the master Service the set must count as not routed, even though its EndpointSlice is correct.
     private void refuseTheService(OperatedNamespace here, GitOpsHealth health) {
         refuse(here, "services.CREATE", () -> {
             client.services().inNamespace(NAME).withName("cache").delete();
@@ -222,7 +222,7 @@ final class ObstaclesIT {
         Job job = await().atMost(PATIENCE)
                 .until(() -> client.batch().v1().jobs().inNamespace(NAME).list().getItems(), jobs -> !jobs.isEmpty())
                 .getFirst();
-        // No Job controller runs that would report the refusal of the pod.
+        // No Job controller runs, so the test creates the Event for the rejected pod.
         create("""
                 {apiVersion: v1, kind: Event, metadata: {name: no-pod, namespace: obstructed}, type: Warning,
                  reason: FailedCreate, message: 'Error creating: pods "now" is forbidden: exceeded quota: team',
@@ -286,7 +286,7 @@ final class ObstaclesIT {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(health.of(set)).isEqualTo(expected));
     }
 
-    /// Empty unless it is of the current generation, which `kubectl wait` requires too.
+    /// Returns the condition as text, or "" if it is not for the current generation, which `kubectl wait` requires too.
     private static String condition(OperatedSet of, String type) {
         RedisReplicaSet stored = of.set().require();
         return stored.getStatus().conditions().stream()
@@ -297,7 +297,7 @@ final class ObstaclesIT {
                 .collect(Collectors.joining());
     }
 
-    /// Refuses exactly these writes of the operator, and returns when the API server heeds the change.
+    /// Denies exactly these writes of the operator, and waits until the API server enforces the change.
     private void deny(List<String> writes) {
         String round = String.valueOf(++rounds);
         client.namespaces().withName(NAME).patch(PatchContext.of(PatchType.JSON_MERGE), """

@@ -22,10 +22,10 @@ import java.util.function.UnaryOperator;
 
 /// A new namespace with a kubelet and an operator of its own.
 record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess operator) implements AutoCloseable {
-    /// Ample for a busy machine, and less than a request to the API server can hang.
+    /// Long enough for a busy machine, but shorter than the time for which an API request can hang.
     private static final Duration FAILOVER = Duration.ofSeconds(20);
 
-    /// @param as makes the operator's client of the test's
+    /// @param as derives the operator's client configuration from the test's
     static OperatedNamespace open(KubernetesClient client, String name, Path disks, UnaryOperator<ConfigBuilder> as)
             throws IOException {
         CommittedCrd.apply(client, CommittedCrd.read());
@@ -41,7 +41,7 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
                 startOperator(client, name, as));
     }
 
-    /// Another operator process for the namespace, which knows only what the API server has.
+    /// Starts another operator for the namespace, with no state except what the API server stores.
     static OperatorProcess startOperator(KubernetesClient client, String name, UnaryOperator<ConfigBuilder> as)
             throws IOException {
         KubernetesClient own = new KubernetesClientBuilder()
@@ -83,7 +83,7 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
                 .toList();
     }
 
-    /// As an application.
+    /// Sends a command to a data node, authenticated with the application password.
     String ask(String node, String... words) throws IOException {
         String address = set.client()
                 .pods()
@@ -116,7 +116,7 @@ record OperatedNamespace(OperatedSet set, FakeKubelet kubelet, OperatorProcess o
         }
     }
 
-    /// Kills the master, and waits until another node is that, for clients too.
+    /// Kills the master, and waits until the Service routes to a new master that accepts writes.
     void failOver() {
         String before = set.master();
         kubelet.kill(before);

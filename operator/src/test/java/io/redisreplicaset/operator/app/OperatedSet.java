@@ -48,8 +48,8 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
         merge("spec: " + fields);
     }
 
-    /// @param name without the operator's prefix
-    /// @param value null takes the annotation away
+    /// @param name the annotation key without the operator's prefix
+    /// @param value null removes the annotation
     void annotate(String name, @Nullable String value) {
         merge("metadata: {annotations: {%s/%s: %s}}"
                 .formatted(RedisReplicaSet.GROUP, name, value == null ? "null" : "'" + value + "'"));
@@ -106,7 +106,7 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
         return Objects.requireNonNull(status().master(), "there is a master");
     }
 
-    /// The one endpoint of the master's Service.
+    /// Returns the name of the only pod behind the master Service.
     String leadsTo() {
         List<EndpointSlice> slices = client.discovery()
                 .v1()
@@ -136,7 +136,7 @@ record OperatedSet(KubernetesClient client, String namespace, String name) {
                 .collect(Collectors.toSet());
     }
 
-    /// Of every object that the operator may write.
+    /// Returns the resourceVersion of every object that the operator may write.
     Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         Stream.concat(objects().stream(), Stream.of(set().get()))

@@ -5,11 +5,11 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/// The operator's port for health and metrics.
+/// An HTTP client for the operator's health and metrics port.
 final class OperatorHttp {
     private OperatorHttp() {}
 
-    /// The body, whatever the status.
+    /// Returns the response body for any status code.
     static String get(OperatorProcess operator, String path) throws IOException {
         var connection = (HttpURLConnection)
                 URI.create("http://127.0.0.1:" + operator.port() + path).toURL().openConnection();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The operator as it is shipped, over a real API server and real data nodes; only the kubelet is ours.
+/// Runs the production operator against a real API server and real data nodes. Only the kubelet is fake.
 final class OperatorIT {
     private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final int FRESH_OPERATORS = 3;
@@ -88,12 +88,12 @@ final class OperatorIT {
         set.create("{replicas: 3}");
         set.awaitRunning();
 
-        // Where the last node is late, a majority elects another one than the first.
+        // If one data node starts late, the majority may elect a master other than cache-0.
         Map<String, String> wanted =
                 new TreeMap<>(Map.of("cache-0", "replica", "cache-1", "replica", "cache-2", "replica"));
         wanted.put(set.master(), "master");
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.roles()).isEqualTo(wanted));
-        // A reply that comes late takes one of them away for a moment.
+        // A late probe reply can briefly clear one of these conditions.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .filteredOn(condition -> condition.status() == ConditionStatus.TRUE)
@@ -122,7 +122,7 @@ final class OperatorIT {
 
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(set.master()).isNotEqualTo(killed));
         set.awaitRunning();
-        // The label says fenced until the node was seen following.
+        // The role label stays `fenced` until the operator observes the node replicating.
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(set.roles()).containsEntry(killed, "replica").containsEntry(set.master(), "master"));
@@ -170,8 +170,8 @@ final class OperatorIT {
         set.create("{replicas: 3}");
         set.awaitRunning();
 
-        // One reply that comes late makes a fact unknown, and that is written down. An operator that always finds
-        // something to do finds it each time.
+        // Try several operators: one late probe reply causes a status write, but an operator that always writes at
+        // startup fails every attempt.
         boolean hasFoundNothing = false;
         for (int fresh = 1; fresh <= FRESH_OPERATORS && !hasFoundNothing; fresh++) {
             assertNothingIsWritten();
@@ -186,8 +186,8 @@ final class OperatorIT {
         assertThat(hasFoundNothing).as("one of them changes nothing").isTrue();
     }
 
-    /// A pod that is lost while the operator is replaced gets the image that the set runs, and the new default comes
-    /// afterwards, to the master last.
+    /// A pod lost during an operator upgrade is recreated with the set's current image. The new default image rolls
+    /// out afterwards, to the master last.
     @Test
     void the_default_image_of_another_release_comes_as_a_rolling_update() throws IOException {
         set.create("{replicas: 3}");
@@ -229,7 +229,7 @@ final class OperatorIT {
         return pod.getSpec().getContainers().getFirst().getImage();
     }
 
-    /// Writes down each pod that is made from now on, with its image.
+    /// Records the name and image of each pod that is created.
     private record Creations(List<String> made) implements Watcher<Pod> {
         @Override
         public void eventReceived(Action action, Pod pod) {
@@ -268,7 +268,7 @@ final class OperatorIT {
     void a_spec_that_slipped_through_is_refused_and_nothing_is_touched() throws IOException, InterruptedException {
         CommittedCrd.apply(client(), CommittedCrd.withoutRules());
         try {
-            // Without the rules the API server takes time to take it.
+            // Retry until the CRD without validation rules takes effect.
             await().atMost(PATIENCE).ignoreExceptions().until(() -> {
                 set.create("{replicas: 2, config: {requirepass: secret}}");
                 return true;
@@ -363,8 +363,8 @@ final class OperatorIT {
                 "rrs_operator_failovers_total{kind=\"bootstrap\",outcome=\"completed\"} 1.0");
     }
 
-    /// A window without a write comes, though perhaps not the first: what was last begun may still be on its way to the
-    /// API server, and one reply that comes late is written down as well.
+    /// Waits for an interval without API writes. It need not be the first: a write may still be in flight, and a
+    /// late probe reply causes a status write too.
     private void assertNothingIsWritten() {
         await("a window without a write")
                 .atMost(PATIENCE)
@@ -373,7 +373,7 @@ final class OperatorIT {
                 .until(() -> set.versions() + writes(), new Stillness()::holds);
     }
 
-    /// They are counted a moment after what they count was written.
+    /// Polls, because a metric is updated shortly after the write that it counts.
     private void awaitMetrics(String... lines) {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(get("/metrics")).contains(lines));
     }
@@ -407,7 +407,7 @@ final class OperatorIT {
         }
     }
 
-    /// Without an election: there is nobody else, or else that is what is tried.
+    /// Starts an operator without leader election: it either runs alone, or the test is about concurrent operators.
     private OperatorProcess operator(String pod) throws IOException {
         KubernetesClient own = new KubernetesClientBuilder()
                 .withConfig(client().getConfiguration())

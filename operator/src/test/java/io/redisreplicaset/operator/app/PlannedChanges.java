@@ -25,10 +25,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import redis.clients.jedis.Jedis;
 
-/// The changes of the second day, as a user makes them. Each returns when it is done. The scheduler and the storage
-/// driver, which a bare API server lacks, are played here.
+/// Day-2 operations as a user performs them. Each method returns when its change is complete. Also stands in for the
+/// scheduler and the storage driver, which a bare API server lacks.
 ///
-/// @param master connects to it anew
+/// @param master opens a new connection to the master
 record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final String SWITCHOVER = "redisreplicaset.io/switchover-to";
@@ -51,7 +51,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         set.awaitRunning();
     }
 
-    /// That of the applications, and that of the operator and the nodes.
+    /// Rotates the application password, and the internal password of the operator and the data nodes.
     void rotatePasswords(int round) {
         for (String name : List.of("cache-auth", "cache-internal")) {
             secret(name).patch(MERGE, "{\"stringData\": {\"password\": \"" + name + round + "\"}}");
@@ -69,7 +69,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
                 .setPasswords();
     }
 
-    /// With another CA, which is the longest way.
+    /// Renews the certificate under a new CA, which is the slowest kind of renewal.
     void renewCertificate(int round) {
         String authority = told("ca.crt");
         secret("cache-tls-ca").delete();
@@ -83,9 +83,9 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         eventually(() -> provideVolumes(size) && hasCondition("VolumesHaveRoom"));
     }
 
-    /// Gives each claim what it asks for.
+    /// Binds each PVC with its requested capacity.
     ///
-    /// @return whether all had that size already
+    /// @return whether all PVCs already had `size`
     private boolean provideVolumes(String size) {
         List<PersistentVolumeClaim> claims = client().persistentVolumeClaims()
                 .inNamespace(set.namespace())
@@ -104,7 +104,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         return haveAll;
     }
 
-    /// By so little that the pods are resized in place.
+    /// Raises the memory limit by so little that the pods are resized in place.
     void raiseLimit(int round) {
         String revision = set.status().revision();
         set.patch("{resources: {limits: {memory: " + (LIMIT_MIB + 1 + round) + "Mi}}}");
@@ -122,7 +122,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         });
     }
 
-    /// As `kubectl drain`: the host is cordoned, and its pod is told to end right away.
+    /// Like `kubectl drain`, cordons the master's Kubernetes node and immediately deletes its pod.
     void drainMastersHost(int round) {
         schedule();
         Resource<Pod> pod = client().pods().inNamespace(set.namespace()).withName(set.master());
@@ -139,7 +139,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         set.awaitRunning();
     }
 
-    /// Puts each pod that has no host on a new one.
+    /// Binds each unscheduled pod to a new Kubernetes node.
     private void schedule() {
         for (Pod pod : client().pods().inNamespace(set.namespace()).list().getItems()) {
             if (pod.getSpec().getNodeName() == null) {
@@ -162,7 +162,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         }
     }
 
-    /// What applications are told now.
+    /// Returns the current content of the connection Secret.
     static Binding binding(OperatedSet set) {
         return new Binding(TlsSecret.files(set.client()
                 .secrets()
@@ -184,7 +184,7 @@ record PlannedChanges(OperatedSet set, Supplier<Jedis> master) {
         resource().patch(MERGE, "{\"metadata\": {\"annotations\": {\"" + name + "\": \"" + value + "\"}}}");
     }
 
-    /// Seldom: the questions take processors from what is measured.
+    /// Polls infrequently, because polling takes CPU time from the processes being measured.
     static void eventually(Callable<Boolean> condition) {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))

@@ -29,23 +29,23 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisPool;
 
-/// What a plain Jedis pool notices of the changes of the second day: the operator over a real API server, real nodes,
-/// `Quorum` and TLS. It measures, and is run by `config/bench/planned`.
-@SuppressWarnings("deprecation") // JedisPool is what applications have
+/// Measures how day-2 operations affect a plain Jedis pool, with a real API server, real data nodes, `Quorum` and TLS.
+/// Run by `config/bench/planned`.
+@SuppressWarnings("deprecation") // applications still use JedisPool
 final class PlannedChangesBench {
     private static final String NAMESPACE = "planned";
     private static final int ROUNDS = Integer.getInteger("rrs.planned.rounds", 10);
     private static final String ONLY = System.getProperty("rrs.planned.only", "");
 
-    /// As often as a real kubelet probes. That of the tests would take a processor from what is measured.
+    /// The probe interval of a real kubelet. The shorter test default would take a CPU from the measured processes.
     private static final Duration KUBELET_PERIOD = Duration.ofSeconds(1);
 
-    /// Until the code of the nodes and of the client is compiled.
+    /// Enough writes for the JIT to compile the data node and client code.
     private static final int WARM_UP_WRITES = 2_000;
 
     private static final long BUDGET_MILLIS = 50;
 
-    /// Also of a switchover, which is a part of a drain.
+    /// Also the budget for a switchover, which is part of a drain.
     private static final long DRAIN_BUDGET_MILLIS = 500;
 
     @RegisterExtension
@@ -55,7 +55,7 @@ final class PlannedChangesBench {
     private final OperatedSet set = new OperatedSet(client, NAMESPACE);
     private final SoftAssertions verdict = new SoftAssertions();
 
-    /// What a proxy knows of the master's Service.
+    /// The EndpointSlices of the master Service, watched as kube-proxy does.
     private final SharedIndexInformer<EndpointSlice> slices = client.discovery()
             .v1()
             .endpointSlices()
@@ -65,7 +65,7 @@ final class PlannedChangesBench {
 
     private enum Pool {
         PLAIN,
-        /// Its connection leads through the pod that ends, so an error is no surprise: `docs/switchover.md`.
+        /// The pool is connected through the terminating pod, so an error is expected. See `docs/switchover.md`.
         PLAIN_AND_CUT,
         TESTS_ON_BORROW
     }
@@ -99,7 +99,7 @@ final class PlannedChangesBench {
         verdict.assertAll();
     }
 
-    /// Behind each round comes as long a time without a change: its longest gap is what the machine does by itself.
+    /// Each round is followed by an equally long period without a change, whose longest gap is the machine's baseline.
     private void measure(String what, Pool kind, IntConsumer change) {
         if (!what.matches(".*(" + ONLY + ").*")) {
             return;
@@ -136,7 +136,8 @@ final class PlannedChangesBench {
         }
     }
 
-    /// What applications are told now lets them in. Its handshake is in nobody's figures.
+    /// Checks that a new client can log in with the current connection Secret. Its handshake is excluded from the
+    /// results.
     private void askAsANewcomer(String key, PooledCounter counter) {
         long acknowledged = counter.count();
         try (Jedis newcomer = connect()) {
@@ -172,7 +173,7 @@ final class PlannedChangesBench {
         return new Jedis(service(), PlannedChanges.binding(set).login().build());
     }
 
-    /// Where the Service leads now.
+    /// Returns the current endpoint of the master Service.
     private HostAndPort service() {
         EndpointSlice slice = slices.getStore().list().getFirst();
         return new HostAndPort(slice.getEndpoints().getFirst().getAddresses().getFirst(), NodePorts.MASTER);

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
-/// An address for each pod, on this machine's loopback link and nowhere else.
+/// Allocates an IP address for each pod, on this machine's loopback interface only.
 ///
-/// An API server takes no loopback address for an endpoint, so the link is given others while the tests run; that is
-/// root's to do. Anybody else's pods have loopback addresses, and their Service leads nowhere.
+/// The API server rejects loopback addresses in endpoints, so other addresses are added to the interface while the
+/// tests run. That requires root. Without root, pods get loopback addresses and their Service has no endpoints.
 @NullMarked
 final class PodAddresses implements AutoCloseable {
     private final List<String> given = new ArrayList<>();
@@ -24,7 +24,7 @@ final class PodAddresses implements AutoCloseable {
         this.counter = counter;
     }
 
-    /// Another pool that gives none of this one's addresses, and is closed by itself.
+    /// Returns another pool, whose addresses do not overlap with this one's. It must be closed separately.
     PodAddresses share() {
         return new PodAddresses(counter);
     }
@@ -32,7 +32,7 @@ final class PodAddresses implements AutoCloseable {
     synchronized String next() {
         int count = counter.incrementAndGet();
         String address = "10.77." + TestFork.index() + "." + count;
-        // An earlier run may have been killed before it could take it away.
+        // Use `replace`, because a killed test run may have left the address behind.
         if (!change("replace", address)) {
             return "127.77." + TestFork.index() + "." + count;
         }

@@ -10,9 +10,9 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPool;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// An application that increments a counter through a pool and never tries again. Each reply must be the number behind
-/// the last: so a write that is lost or doubled shows at once.
-@SuppressWarnings("deprecation") // JedisPool is what applications have
+/// A client that increments a counter through a pool and never retries. Each reply must be the previous one plus 1, so
+/// a lost or duplicated write is detected immediately.
+@SuppressWarnings("deprecation") // applications still use JedisPool
 final class PooledCounter implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(2);
     private static final int MAX_ERRORS = 1_000;
@@ -28,7 +28,7 @@ final class PooledCounter implements AutoCloseable {
     private long answeredNanos = System.nanoTime();
     private long longestGapNanos;
 
-    /// @param key that does not exist yet
+    /// @param key the counter's key, which must not exist yet
     PooledCounter(JedisPool pool, String key) {
         this.pool = pool;
         this.key = key;
@@ -69,7 +69,7 @@ final class PooledCounter implements AutoCloseable {
         return acknowledged;
     }
 
-    /// By how much replies were off the next number. A write that ran although its client got an error counts too.
+    /// The total deviation of the replies from the expected values. Includes writes that ran but returned an error.
     synchronized long lostOrDoubled() {
         return lostOrDoubled;
     }
@@ -78,7 +78,7 @@ final class PooledCounter implements AutoCloseable {
         return List.copyOf(errors);
     }
 
-    /// The longest time between two replies since the last call, up to one that comes after this call.
+    /// Waits for one more reply, then returns the longest gap between replies since the previous call.
     Duration takeLongestGap() {
         long before = count;
         await().atMost(OperatedSet.PATIENCE).pollInterval(PACE).until(() -> count != before);

@@ -18,16 +18,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A set as a release left it: the resource with its status, its Secrets, claims and pods, and what is on its volumes.
+/// A set as a release left it: the resource with its status, its Secrets, PVCs and pods, and the files on its volumes.
 record RecordedSet(Recording recording) {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String OBJECTS = "objects.yaml";
     private static final String VOLUMES = "volumes";
 
-    /// What [FakeKubelet] keeps beside a node's own files.
+    /// Files that [FakeKubelet] adds to a data node's directory.
     private static final Set<String> NOT_ON_THE_VOLUME = Set.of("log", "internal", "password", "profile", "copy");
 
-    /// @param disks of nodes that have ended
+    /// @param disks the volumes of the data nodes, which must have stopped
     void keep(KubernetesClient client, String namespace, Path disks) throws IOException {
         List<HasMetadata> objects = new ArrayList<>();
         objects.addAll(client.resources(RedisReplicaSet.class)
@@ -48,14 +48,14 @@ record RecordedSet(Recording recording) {
         copy(disks, recording.folder().resolve(VOLUMES));
     }
 
-    /// Puts it into a namespace, as it was written: today's classes do not see it on the way.
+    /// Restores the set into a namespace exactly as recorded, without passing it through the current model classes.
     void restore(KubernetesClient client, String namespace, Path disks) throws IOException {
         copy(recording.folder().resolve(VOLUMES), disks);
         List<JsonNode> trees = YAML.readTree(recording.folder().resolve(OBJECTS).toFile())
                 .valueStream()
                 .toList();
         ObjectNode set = (ObjectNode) trees.getFirst();
-        // The API server gives it another UID, and the disks remember the old one.
+        // The restored set gets a new UID, but its volumes store the old one.
         set.withObject("/metadata/annotations").set(SetIdentity.ANNOTATION, set.at("/metadata/uid"));
         GenericKubernetesResource made = resource(client, namespace, set).create();
         set.withObject("/metadata").put("resourceVersion", made.getMetadata().getResourceVersion());

@@ -33,7 +33,7 @@ final class RefusedWritesIT {
     private final KubernetesClient client = SERVER.client();
     private final List<HasMetadata> rules = new ArrayList<>();
 
-    /// Other tests share the server.
+    /// Deletes the admission rules, because other tests share the API server.
     @AfterEach
     void liftRules() {
         rules.forEach(rule -> client.resource(rule).delete());
@@ -79,7 +79,7 @@ final class RefusedWritesIT {
             webhook.setSoTimeout(1_000);
             AtomicInteger round = new AtomicInteger();
 
-            // The API server takes a moment to heed the webhook.
+            // Retry until the webhook takes effect.
             try (Socket _ = await().atMost(PATIENCE)
                     .ignoreExceptions()
                     .until(
@@ -135,9 +135,9 @@ final class RefusedWritesIT {
         }
     }
 
-    /// Writes to the status stay allowed.
+    /// Denies creates and updates of the resource. Status writes stay allowed.
     ///
-    /// @param unless in CEL
+    /// @param unless a CEL expression that allows the write if true
     private void deny(OperatedNamespace here, String resource, String unless) {
         String name = here.set().namespace();
         create("""
@@ -161,7 +161,7 @@ final class RefusedWritesIT {
                 """.formatted(name));
     }
 
-    /// The API server takes a moment to heed a policy.
+    /// Retries the write until it is denied, because an admission policy takes effect with a delay.
     private static void awaitRefusal(Runnable write) {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThatThrownBy(write::run).hasMessageContaining(REFUSAL));

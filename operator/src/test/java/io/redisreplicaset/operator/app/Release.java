@@ -18,7 +18,7 @@ record Release(Path operator, Path node, Path crds, String image) {
             new CommittedFile("crds").path(),
             "registry.example.com/node:new");
 
-    /// The pods in the recordings name it too.
+    /// The pods in the recorded sets use this image too.
     static final String OLD_IMAGE = "registry.example.com/node:old";
 
     /// Builds a released commit from the git history, unless it is cached.

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The operator's client, before a server that keeps each question for a Service waiting.
+/// Tests the concurrency limit of the operator's API client against a server that blocks every request for a Service.
 final class RequestLanesIT {
     private static final Executor THREADS = Thread::startVirtualThread;
 

@@ -145,7 +145,7 @@ final class StandbyIT {
         return operator;
     }
 
-    /// Waits until it has had several answers from each data node.
+    /// Waits until the operator has had several probe replies from each data node.
     private static void awaitWatching(OperatorProcess operator) {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(300))

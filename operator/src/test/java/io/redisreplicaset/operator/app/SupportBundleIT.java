@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `kubectl rrs support-bundle` collects about backups, from a real API server.
+/// Tests the backup objects that `kubectl rrs support-bundle` collects from a real API server.
 final class SupportBundleIT {
     private static final String NAMESPACE = "bundled";
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is under and around the pods of a running set: hosts, sidecars, addresses. Real API server, real nodes.
+/// Tests the environment of a running set's pods: Kubernetes nodes, sidecars and addresses. Uses a real API server and
+/// real data nodes.
 final class SurroundingsIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();
@@ -133,7 +134,7 @@ final class SurroundingsIT {
         }
     }
 
-    /// As a scheduler would, on a new host.
+    /// Binds the pod to a new Kubernetes node in the zone, as a scheduler would.
     private void put(String pod, String zone) {
         create("{apiVersion: v1, kind: Node, metadata: {name: under-%s, labels: {topology.kubernetes.io/zone: %s}}}"
                 .formatted(pod, zone));

@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 
-/// The certificates of one pod of the [FakeKubelet], as files. Like a kubelet it renews them when the pod has changed.
+/// The certificate files of one [FakeKubelet] pod. As with a real kubelet, they are refreshed when the pod changes.
 final class TlsVolume {
     private static final String MOUNT = "/etc/rrs-tls";
 
@@ -25,7 +25,7 @@ final class TlsVolume {
         this.directory = directory;
     }
 
-    /// An argument of the container, for a process that has no mounts.
+    /// Replaces the mount path in a container argument with the local directory.
     String outside(String argument) {
         return argument.replace(MOUNT, directory.toString());
     }

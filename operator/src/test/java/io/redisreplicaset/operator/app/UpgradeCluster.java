@@ -153,7 +153,7 @@ final class UpgradeCluster implements AutoCloseable {
                 .getItems();
     }
 
-    /// Changes when a pod is replaced or its container restarts.
+    /// Returns an id for each process, which changes when the pod is replaced or its container restarts.
     static List<String> processes(OperatedSet set) {
         return pods(set).stream()
                 .map(pod -> pod.getMetadata().getUid() + " "

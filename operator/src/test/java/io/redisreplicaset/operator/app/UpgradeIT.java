@@ -53,7 +53,7 @@ final class UpgradeIT {
     @TempDir
     private Path directory;
 
-    /// What an upgrade of the operator alone must not change.
+    /// The state that an operator-only upgrade must not change.
     private record Unchanged(
             List<String> processes,
             List<PodSpec> podSpecs,
@@ -81,7 +81,7 @@ final class UpgradeIT {
             cluster.install(previous);
             OperatedSet durable = cluster.create("durable", DURABLE_SPEC);
             OperatedSet inMemory = cluster.create("in-memory", "{%s, durability: Quorum}".formatted(THREE_NODES));
-            // These two name their image, so they stay as they are to the end.
+            // These two sets pin their image, so their pods must never be replaced.
             String pinned = "{replicas: 1, image: '" + previous.image() + "', %s}";
             OperatedSet volumeOnly = cluster.create("volume-only", pinned.formatted(PERSISTENCE));
             OperatedSet resourcesOnly = cluster.create("resources-only", pinned.formatted(RESOURCES));

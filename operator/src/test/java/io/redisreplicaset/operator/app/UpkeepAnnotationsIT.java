@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `maintenance.md` tells a person to annotate, on a set that runs. Real API server, real nodes.
+/// Applies the annotations from `maintenance.md` to a running set. Uses a real API server and real data nodes.
 final class UpkeepAnnotationsIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

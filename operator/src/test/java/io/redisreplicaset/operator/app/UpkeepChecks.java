@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The parts of [OperatorIT] about the objects around the pods. Their sets are hibernated, so no node has to start.
+/// The [OperatorIT] checks of child resources other than pods. The sets are hibernated, so no data node has to start.
 record UpkeepChecks(OperatedSet set) {
     private static final String ASLEEP =
             "{replicas: 2, hibernated: true, persistence: {enabled: true, size: 1Gi, storageClassName: growing}}";
@@ -77,7 +77,7 @@ record UpkeepChecks(OperatedSet set) {
         awaitStorage("VolumesHaveRoom", "2Gi", "2Gi");
     }
 
-    /// Does what a storage driver would: the claim gets what it asks for.
+    /// Binds the PVC with its requested capacity, as a storage driver would.
     private void provide(int ordinal) {
         PersistentVolumeClaim claim = claim(ordinal);
         claim.setStatus(new PersistentVolumeClaimStatusBuilder()

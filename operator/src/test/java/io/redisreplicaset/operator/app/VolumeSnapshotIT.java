@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A snapshot of one set, and another set from it. The storage driver is played: it copies the folder of a running
-/// node.
+/// Takes a VolumeSnapshot of one set and creates another set from it. The test stands in for the storage driver by
+/// copying the directory of a running data node.
 final class VolumeSnapshotIT {
     private static final String SPEC = "{durability: %s, persistence: {enabled: true, size: 1Gi, %s}}";
 
-    /// Those of [FakeKubelet], which are on no volume.
+    /// Files that [FakeKubelet] adds to the data directory, and that a real volume would not contain.
     private static final Set<String> MOUNTED = Set.of("password", "internal", "profile", "copy", "log");
 
     private static final String KIND = """
@@ -48,7 +48,7 @@ final class VolumeSnapshotIT {
                   schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
             """;
 
-    /// `-Dsnapshot.durability=QuorumFsync` tries it with an append-only file.
+    /// `-Dsnapshot.durability=QuorumFsync` runs the test with an AOF.
     private static final String DURABILITY = System.getProperty("snapshot.durability", "Quorum");
 
     @RegisterExtension

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Schedule, retention, and what is told of them.
+/// Tests the backup schedule, retention and the health condition.
 final class BackupPolicyTest {
     private final RedisReplicaSet set = BackupSketch.set(BackupSketch.POLICY, 2);
     private final Schedule nightly = Schedule.of("0 3 * * *").orElseThrow();

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Backup objects that come back without their status.
+/// Tests backup resources that are restored without their status.
 final class BackupResultTest {
     @Test
     void a_finished_backup_gets_its_status_back_instead_of_running() {
@@ -72,7 +72,7 @@ final class BackupResultTest {
                 .isSameAs(restored);
     }
 
-    /// Created again on day 9, with another UID.
+    /// Returns the backup as if it had been recreated on day 9, with a new UID and no status.
     private static RedisReplicaSetBackup restored(int day, BackupPhase phase) {
         RedisReplicaSetBackup backup = backup(day, phase);
         backup.getMetadata()

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Sets and backups as an API server would have them.
+/// Builds sets and backups as the API server would store them.
 final class BackupSketch {
     static final Instant CREATED = Instant.parse("2026-05-01T12:00:30Z");
     static final String UID = "uid-of-the-set";
@@ -25,7 +25,7 @@ final class BackupSketch {
 
     private BackupSketch() {}
 
-    /// With the master `cache-0`, and so many replicas in sync.
+    /// Returns a set with master `cache-0` and the given number of synced replicas.
     static RedisReplicaSet set(String spec, int replicas) {
         RedisReplicaSet set = SpecYaml.set("cache", spec);
         set.setMetadata(new ObjectMetaBuilder()
@@ -58,7 +58,7 @@ final class BackupSketch {
         return Instant.parse("2026-05-01T03:00:00Z").plus(Duration.ofDays(number));
     }
 
-    /// That of the schedule for this day, after its first attempt.
+    /// Returns the scheduled backup of that day, after its first attempt.
     static RedisReplicaSetBackup backup(int day, BackupPhase phase) {
         RedisReplicaSetBackup backup = RedisReplicaSetBackup.of(
                 new ObjectMetaBuilder()

@@ -18,7 +18,7 @@ final class BackupE2E {
     @Test
     void a_set_is_backed_up_to_a_volume_and_another_begins_with_its_data() throws IOException, InterruptedException {
         apply("to-a-volume");
-        // It waits for its backup.
+        // The restored set waits until its backup exists.
         apply("restored");
         UserSet original = CLUSTER.set("ledger").awaitRunning(2);
         CLUSTER.plugin("cli", "ledger", "SET", "balance", "42");

@@ -5,7 +5,7 @@ import io.redisreplicaset.operator.desired.TlsSecret;
 import java.util.Map;
 import redis.clients.jedis.HostAndPort;
 
-/// Connects as an application does that knows nothing but the Secret `<set>-connection`, and reads it each time.
+/// An application that is configured only by the Secret `<set>-connection`, and rereads it for every connection.
 record BoundApplication(KubernetesCluster cluster, String set) {
 
     Map<String, String> binding() {

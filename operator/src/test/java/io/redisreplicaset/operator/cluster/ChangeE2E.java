@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What a user changes of a living set, while somebody writes to it: no acknowledged write is lost by any of it.
+/// Changes a running set while a client writes to it, and checks that no acknowledged write is lost.
 final class ChangeE2E {
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();

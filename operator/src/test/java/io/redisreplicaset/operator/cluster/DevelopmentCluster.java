@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The cluster that `config/cluster/up` starts on this machine. One that runs already is left running.
+/// The cluster that `config/cluster/up` starts on this machine. If it was already running, it is left running.
 ///
-/// @param isOurs it was started for these tests
+/// @param isOurs whether this test run started the cluster
 record DevelopmentCluster(Path kubeconfig, boolean isOurs) implements TestCluster {
     static Search search() throws IOException, InterruptedException {
         boolean wasRunning = Files.exists(home().resolve("run/complete"));
@@ -16,7 +16,7 @@ record DevelopmentCluster(Path kubeconfig, boolean isOurs) implements TestCluste
             return new Search.Nothing(up.lastLine());
         }
         DevelopmentCluster cluster = new DevelopmentCluster(Path.of(up.lastLine()), !wasRunning);
-        // The jars are built before these tests begin; an image that is the same is kept.
+        // The jars are built before these tests start. An unchanged image is reused.
         Script.run("config/image/build").orThrow();
         Path images = CommittedFile.repository().resolve("target");
         Script.run(

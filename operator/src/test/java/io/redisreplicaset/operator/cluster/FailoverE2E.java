@@ -11,7 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What kills a master, and that no acknowledged write is lost by it. [ClusterBench] measures the gaps.
+/// Fails the master in several ways and checks that no acknowledged write is lost. [ClusterBench] measures the write
+/// gaps.
 final class FailoverE2E {
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
@@ -20,7 +21,7 @@ final class FailoverE2E {
 
     @BeforeAll
     static void apply() throws IOException, InterruptedException {
-        // Nothing acknowledged may be lost by any of this.
+        // Use Quorum, because the tests require that no acknowledged write is lost.
         CLUSTER.set("orders").apply("{replicas: 3, durability: Quorum, terminationGracePeriodSeconds: 10}");
     }
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The cluster that `RRS_KUBECONFIG` names. It is the user's: nothing is left in it, and nothing is loaded into it.
+/// The user's cluster that `RRS_KUBECONFIG` names. The tests load no images into it and leave nothing behind.
 record GivenCluster(Path kubeconfig) implements TestCluster {
     private static final String KUBECONFIG = "RRS_KUBECONFIG";
     private static final String OPERATOR = "RRS_OPERATOR_IMAGE";
@@ -33,7 +33,7 @@ record GivenCluster(Path kubeconfig) implements TestCluster {
         return Optional.ofNullable(System.getenv(NODE));
     }
 
-    /// Where it is the development cluster of this machine after all.
+    /// Sends the signal only if the kubeconfig is that of this machine's development cluster.
     @Override
     public boolean signal(String namespace, String pod, String signal) throws IOException, InterruptedException {
         return DevelopmentCluster.owns(kubeconfig)

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the operator did while an idle set was reconciled on request and then left alone.
+/// The operator's activity in an interval in which an idle set is reconciled on request and then left alone.
 ///
-/// @param maxReconciles more than these mean that the operator wakes itself
+/// @param maxReconciles a higher count means that the operator triggers its own reconciles
 record IdleWindow(double writes, double reconciles, int maxReconciles, boolean isStatusUnchanged) {
     private static final String WRITES = "rrs_operator_writes_total";
     private static final String RECONCILES = "rrs_operator_reconcile_duration_seconds_count";
@@ -18,7 +18,8 @@ record IdleWindow(double writes, double reconciles, int maxReconciles, boolean i
     private static final int MAX_WINDOWS = 3;
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
-    /// One late reply of a data node causes a write. An operator that writes by itself does so in every window.
+    /// Tries several windows, because one late reply from a data node causes a write. An operator that writes
+    /// without cause does so in every window.
     ///
     /// @return the first window without a write
     static IdleWindow awaitSilent(KubernetesCluster cluster, UserSet set, Duration length)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/// From nothing to a set, and back to nothing, as a newcomer goes.
+/// Follows a new user's path from creating the first set to deleting it.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class InstallE2E {
     private static final Duration IDLE = Duration.ofSeconds(5);
@@ -99,7 +99,7 @@ final class InstallE2E {
         CLUSTER.kubectl("patch", "service", "cache-ro", "--type", "merge", "--patch", """
                 {"spec": {"selector": {"redisreplicaset.io/role": "master"}}}""");
 
-        // First the Services: the endpoints are for a moment what they were before.
+        // Check the Services first, because the endpoints briefly keep their old values.
         await().atMost(UserSet.PATIENCE).untilAsserted(() -> {
             assertThat(service("cache")).isNotNull();
             assertThat(service("cache").getMetadata().getUid()).isNotEqualTo(deleted);

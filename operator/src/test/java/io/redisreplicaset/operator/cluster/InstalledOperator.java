@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The operator, put into a cluster by Helm from the project's chart, as a user would.
+/// The operator, installed with Helm from the project's chart.
 final class InstalledOperator {
     static final String NAMESPACE = "redisreplicaset-system";
     static final String RELEASE = "redisreplicaset-operator";
@@ -34,7 +34,7 @@ final class InstalledOperator {
         this.wasThere = wasThere;
     }
 
-    /// Installs it, or brings one that is there up to this build.
+    /// Installs the operator, or upgrades an existing installation to this build.
     static InstalledOperator install(TestCluster cluster, KubernetesClient client)
             throws IOException, InterruptedException {
         boolean wasThere = client.apps()
@@ -51,9 +51,9 @@ final class InstalledOperator {
     private void upgrade() throws IOException, InterruptedException {
         List<String> settings = new ArrayList<>(List.of(
                 "image.repository=" + cluster.operatorImage(),
-                // Nothing of it is left in the cluster afterwards.
+                // Uninstalling removes the CRDs, unless the operator was installed before the tests.
                 "crds.keep=" + wasThere,
-                // Another value for each run: the tag is the same, and the image may not be.
+                // Force new pods on each run, because the image may have changed under the same tag.
                 "podAnnotations.tested-at=t" + System.currentTimeMillis()));
         cluster.nodeImage().ifPresent(image -> settings.add("dataNode.image=" + image));
         helm(
@@ -78,7 +78,7 @@ final class InstalledOperator {
         Script.run(helmProgram(), command.toArray(String[]::new)).orThrow();
     }
 
-    /// The one that the development cluster was built with, else the user's.
+    /// Returns the development cluster's helm executable if it exists, or else the one on the PATH.
     static String helmProgram() {
         Path built = DevelopmentCluster.home().resolve("bin/helm");
         return Files.isExecutable(built) ? built.toString() : "helm";
@@ -139,7 +139,7 @@ final class InstalledOperator {
                 .toList();
     }
 
-    /// What `/metrics` shows.
+    /// Returns the leader's `/metrics` response.
     String metrics() {
         return String.valueOf(client.raw("/api/v1/namespaces/" + NAMESPACE + "/pods/"
                 + pod().getMetadata().getName() + ":" + HTTP + "/proxy/metrics"));
@@ -154,7 +154,7 @@ final class InstalledOperator {
                 .sum();
     }
 
-    /// Memory that the kubelet counts as in use by it.
+    /// Returns the working set of the leader's pod, as reported by the kubelet.
     long workingSetBytes() {
         Pod pod = pod();
         String summary =
@@ -179,7 +179,7 @@ final class InstalledOperator {
                 .getLog();
     }
 
-    /// Leaves the cluster as it was found.
+    /// Uninstalls the operator, unless it was installed before the tests.
     void remove() throws IOException, InterruptedException {
         if (!wasThere) {
             helm("uninstall", RELEASE);

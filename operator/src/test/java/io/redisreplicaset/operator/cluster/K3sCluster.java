@@ -11,7 +11,7 @@ import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
-/// k3s in a container, where a Docker engine answers and holds its image already: a test fetches nothing.
+/// k3s in a container. Used only if Docker is running and already has the image, because tests download nothing.
 record K3sCluster(K3sContainer container, Path kubeconfig) implements TestCluster {
     private static final String IMAGE = "rancher/k3s:v1.34.1-k3s1";
 

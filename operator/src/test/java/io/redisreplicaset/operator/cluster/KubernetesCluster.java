@@ -24,8 +24,8 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Lends the tests of a run one cluster with the operator in it, and each class a namespace of its own, which goes with
-/// the class.
+/// A JUnit extension that provides one cluster with the operator per test run, and one namespace per test class. The
+/// namespace is deleted after the class.
 public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallback {
     private @Nullable Running running;
     private @Nullable String namespace;
@@ -60,7 +60,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         if (running != null) {
             var own = running.client().namespaces().withName(namespace());
             own.delete();
-            // The next class would share the cluster with pods that are still ending.
+            // Wait, or the next test class would share the cluster with terminating pods.
             await("the end of namespace " + namespace())
                     .atMost(UserSet.PATIENCE)
                     .until(() -> own.get() == null);
@@ -96,17 +96,17 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         return workers;
     }
 
-    /// Restricted, as the strictest of users have it.
+    /// The test class's namespace, which enforces the `restricted` Pod Security Standard.
     public String namespace() {
         return Objects.requireNonNull(namespace, "before the first test");
     }
 
-    /// A set of this namespace, through the eyes of its user.
+    /// Returns the user's view of a set in this namespace.
     public UserSet set(String name) {
         return new UserSet(this, name);
     }
 
-    /// The sets of the whole cluster: whatever the operator does at rest, it does for each.
+    /// Counts the sets in all namespaces, because the operator's idle work grows with their number.
     public int setCount() {
         return client().resources(RedisReplicaSet.class)
                 .inAnyNamespace()
@@ -115,7 +115,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
                 .size();
     }
 
-    /// What `kubectl` prints in this namespace.
+    /// Runs `kubectl` in this namespace and returns its output.
     public String kubectl(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of("--kubeconfig", running().cluster().kubeconfig().toString(), "--namespace", namespace()));
@@ -123,7 +123,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
         return Script.run("kubectl", command.toArray(String[]::new)).orThrow().output();
     }
 
-    /// What `kubectl rrs` prints in this namespace.
+    /// Runs `kubectl rrs` in this namespace and returns its output.
     public String plugin(String command, String... arguments) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(
                 command, "--kubeconfig", running().cluster().kubeconfig().toString(), "--namespace", namespace()));
@@ -133,7 +133,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
                 .output();
     }
 
-    /// Sends a signal to the main process of a pod; where the cluster lets nobody do that, the test is skipped.
+    /// Sends a signal to the main process of a pod. Skips the test if the cluster does not support that.
     public void signal(String where, String pod, String signal) throws IOException, InterruptedException {
         Assumptions.assumeTrue(
                 running().cluster().signal(where, pod, signal),
@@ -150,7 +150,7 @@ public final class KubernetesCluster implements BeforeAllCallback, AfterAllCallb
 
     private record Running(TestCluster cluster, KubernetesClient client, InstalledOperator operator) {}
 
-    /// One search for a cluster in a run; closed after its last test.
+    /// The result of searching for a cluster, shared by the test run and closed after its last test.
     private record Lookup(Optional<Running> running, String why) implements AutoCloseable {
         static Lookup run() {
             List<String> reasons = new ArrayList<>();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 
-/// What only a kubelet shows: a pod is resized under its process, and a container that restarts has what was changed.
+/// Live changes that need a real kubelet: a pod is resized in place, and a restarted container keeps the changes.
 final class LiveChangeE2E {
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();
@@ -35,7 +35,7 @@ final class LiveChangeE2E {
                 .untilAsserted(() -> assertThat(container().getResources().getLimits())
                         .containsEntry("memory", new Quantity("480Mi")));
         assertThat(container().getRestartCount()).isZero();
-        // True only once the node has written its copy, beside a read-only root.
+        // ConfigApplied proves that the data node could write its profile copy despite a read-only root filesystem.
         await().atMost(UserSet.PATIENCE)
                 .untilAsserted(() -> assertThat(set.status().conditions())
                         .anyMatch(each ->

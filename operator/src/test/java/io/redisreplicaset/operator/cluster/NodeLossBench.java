@@ -54,7 +54,8 @@ final class NodeLossBench {
                 .report("master's and leading operator's node off", MAX_GAP_WITH_OPERATOR);
     }
 
-    /// The node stays off until a surviving operator leads and reports the loss. The gap covers its return too.
+    /// Keeps the Kubernetes node off until a surviving operator leads and reports the loss. The measured write gap
+    /// also covers the node's return.
     private static Rounds powerOff(Predicate<String> isVictim) throws IOException, InterruptedException {
         Workers workers = CLUSTER.workers();
         workers.scale(3);
@@ -73,8 +74,8 @@ final class NodeLossBench {
                 });
     }
 
-    /// A Sentinel client shows the operator's share. A client of the Service also waits for kube-proxy, whose watches
-    /// back off during the outage.
+    /// The Sentinel client measures only the operator's delay. A client of the Service also waits for kube-proxy,
+    /// whose watches back off during the outage.
     @Test
     void api_outage() throws IOException, InterruptedException, ExecutionException {
         CLUSTER.workers().scale(3);
@@ -93,7 +94,7 @@ final class NodeLossBench {
                 long backNanos = startApiServerAfter(OUTAGE);
                 service.awaitWrite();
                 sentinel.awaitWrite();
-                // Otherwise the kill missed the master, and a time of zero would mean nothing.
+                // A shorter gap means that the kill missed the master, which would invalidate the measurement.
                 assertThat(service.takeLongestGap()).isGreaterThanOrEqualTo(OUTAGE);
                 byService.add(service.resumedAfter(backNanos));
                 bySentinel.add(sentinel.resumedAfter(backNanos));

@@ -18,8 +18,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// One client that writes keys, each once, for as long as it is open, and remembers which were acknowledged and when.
-/// It does what an ordinary client does on an error: it connects again.
+/// A client that writes unique keys until it is closed, and records which were acknowledged and when. Like an ordinary
+/// client, it reconnects after an error.
 final class PacedWriter implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(2);
     private static final Duration RETRY = Duration.ofMillis(10);
@@ -34,7 +34,7 @@ final class PacedWriter implements AutoCloseable {
     private static final Duration WARM_UP = Duration.ofSeconds(1);
     private static final int KEYS_PER_CHECK = 1_000;
 
-    /// The key of an earlier writer must not stand in for a lost one.
+    /// Unique per writer, so that a key from an earlier writer cannot hide a lost write.
     private final String prefix = "written:" + UUID.randomUUID() + ":";
 
     private final Supplier<HostAndPort> door;
@@ -48,13 +48,13 @@ final class PacedWriter implements AutoCloseable {
     private long longestGapEndNanos;
     private int lostConnections;
 
-    /// @param door asked before each connection; may throw what connecting throws
-    /// @param replyMillis how long it waits for a reply before it takes the connection for dead
+    /// @param door supplies the address for each connection; may throw the same exceptions as connecting
+    /// @param replyMillis the reply timeout, after which the connection is considered dead
     PacedWriter(Supplier<HostAndPort> door, String password, int replyMillis) {
         this(door, () -> DefaultJedisClientConfig.builder().password(password), replyMillis);
     }
 
-    /// @param login asked before each connection too
+    /// @param login supplies the client configuration for each connection
     PacedWriter(Supplier<HostAndPort> door, Supplier<DefaultJedisClientConfig.Builder> login, int replyMillis) {
         this.door = door;
         this.login = login;
@@ -73,7 +73,7 @@ final class PacedWriter implements AutoCloseable {
                     acknowledge(key);
                     Thread.sleep(PACE);
                 } catch (JedisException failed) {
-                    // Its outcome is unknown; this key is not written again.
+                    // The outcome of the write is unknown, so this key is not written again.
                     if (connection != null) {
                         lostOne();
                     }
@@ -124,7 +124,7 @@ final class PacedWriter implements AutoCloseable {
         lostConnections++;
     }
 
-    /// How many connections it has lost that had been good for something.
+    /// Returns the number of established connections that were lost.
     synchronized int reconnects() {
         return lostConnections;
     }
@@ -133,7 +133,7 @@ final class PacedWriter implements AutoCloseable {
         return acknowledged.size();
     }
 
-    /// The longest time without an acknowledgement since the last call, the running one included.
+    /// Returns the longest time without an acknowledgement since the last call, including the current gap.
     synchronized Duration takeLongestGap() {
         Duration gap = Duration.ofNanos(Math.max(longestGapNanos, System.nanoTime() - lastAckNanos));
         longestGapNanos = 0;
@@ -145,7 +145,7 @@ final class PacedWriter implements AutoCloseable {
         return Duration.ofNanos(Math.max(0, longestGapEndNanos - nanos));
     }
 
-    /// Waits until writes flow, and forgets the gaps so far.
+    /// Waits until writes succeed, and discards the gaps measured so far.
     PacedWriter warmedUp() {
         try {
             await().atMost(UserSet.PATIENCE).pollDelay(WARM_UP).until(() -> acknowledgedCount() > 0);
@@ -162,12 +162,12 @@ final class PacedWriter implements AutoCloseable {
         await("an acknowledged write").atMost(UserSet.PATIENCE).until(() -> acknowledgedCount() > before);
     }
 
-    /// Ends, and asks the master of now for every key that was acknowledged.
+    /// Stops writing, and reads every acknowledged key from the current master.
     ///
-    /// @return those that it does not have
+    /// @return the missing keys
     List<String> lost() {
         close();
-        // The Service may lead nowhere for a moment, and an impatient writer's timeout may expire.
+        // Retry, because the Service may briefly have no endpoint, and a short client timeout may expire.
         return await("a reply from the master")
                 .atMost(UserSet.PATIENCE)
                 .ignoreException(JedisConnectionException.class)

@@ -48,7 +48,7 @@ final class PersistentE2E {
         }
 
         List<String> before = set.podUids();
-        // Not waited for here: kubectl may wait for ever for a pod that is made again at once.
+        // Do not let kubectl wait: it can hang on a pod that is recreated immediately.
         CLUSTER.kubectl("delete", "pod", "--selector", "redisreplicaset.io/set=vault", "--wait=false");
         await().atMost(UserSet.PATIENCE)
                 .untilAsserted(() -> assertThat(set.podUids()).doesNotContainAnyElementsOf(before));

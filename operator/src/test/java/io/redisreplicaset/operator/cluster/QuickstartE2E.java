@@ -41,7 +41,7 @@ final class QuickstartE2E {
         assertThat(CLUSTER.set("orders").resource().get()).isNull();
     }
 
-    /// The page names no namespace, so the test's own must be the default of the context.
+    /// The quickstart names no namespace, so the context must default to the test's namespace.
     private static Path kubeconfig(Path directory) throws IOException, InterruptedException {
         Path file = directory.resolve("kubeconfig");
         Files.writeString(file, CLUSTER.kubectl("config", "view", "--minify", "--flatten"));

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
-/// The same blow to the master of a set, round after round, and what a client notices.
+/// Applies the same disruption to a set's master for several rounds, and measures the effect on a client.
 final class Rounds {
-    /// More of them for a benchmark.
+    /// The number of rounds. Benchmarks raise it.
     static final int COUNT = Integer.getInteger("rrs.e2e.rounds", 1);
 
     private static final int LAST_LINES = 25;
@@ -30,14 +30,14 @@ final class Rounds {
         this(cluster, set, set::writer);
     }
 
-    /// @param writers makes the client of a round, given how many milliseconds it waits for a reply
+    /// @param writers creates the client for a round, given its reply timeout in milliseconds
     Rounds(KubernetesCluster cluster, UserSet set, IntFunction<PacedWriter> writers) {
         this.cluster = cluster;
         this.set = set;
         this.writers = writers;
     }
 
-    /// What happens to the master, or to the whole set.
+    /// An action applied to the master or to the whole set.
     interface Blow {
         void to(String master) throws IOException, InterruptedException;
     }
@@ -107,7 +107,7 @@ final class Rounds {
         return this;
     }
 
-    /// Prints the row of a benchmark, and fails where the median is above the bar: then with the operator's last words.
+    /// Prints the benchmark result. If the median exceeds the limit, prints the end of the operator's log and fails.
     void report(String what, Duration bar) {
         System.out.printf(
                 "figure  %-22s longest gap of writes: %s; connections lost: %s; writes lost: 0 of %d%n",

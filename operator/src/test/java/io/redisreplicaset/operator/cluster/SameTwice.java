@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.cluster;
 
 import org.jspecify.annotations.Nullable;
 
-/// A figure that stands still: it was the same at two looks, one after the other.
+/// A polling condition that is met when two consecutive samples are equal.
 final class SameTwice {
     private @Nullable Double last;
 

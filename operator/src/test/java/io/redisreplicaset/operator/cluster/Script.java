@@ -8,20 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Runs the project's own scripts, and other programs, to their end.
+/// Runs the project's scripts and other programs, and waits for them to exit.
 final class Script {
     /// Longer than the first build of a cluster takes.
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     private Script() {}
 
-    /// @param output of both streams, in the order in which it came
+    /// @param output stdout and stderr, interleaved
     record Result(int exitCode, String output) {
         boolean succeeded() {
             return exitCode == 0;
         }
 
-        /// The last line, where programs say what is wrong.
+        /// Returns the last output line, which usually holds the error message.
         String lastLine() {
             return output.isBlank()
                     ? "exit code " + exitCode
@@ -36,7 +36,7 @@ final class Script {
         }
     }
 
-    /// @param program found on the path, or relative to the project's folder
+    /// @param program a name on the PATH, or a path relative to the repository root
     static Result run(String program, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// A running Kubernetes, from wherever it is.
+/// A running Kubernetes cluster of any supported kind.
 sealed interface TestCluster permits GivenCluster, K3sCluster, DevelopmentCluster {
     String OPERATOR_IMAGE = "docker.io/redisreplicaset/operator";
     String NODE_IMAGE = "docker.io/redisreplicaset/node";
@@ -18,23 +18,23 @@ sealed interface TestCluster permits GivenCluster, K3sCluster, DevelopmentCluste
 
     Path kubeconfig();
 
-    /// The image of the operator, without its tag: that is the chart's.
+    /// The operator image without its tag, which the chart supplies.
     default String operatorImage() {
         return OPERATOR_IMAGE;
     }
 
-    /// The image of the data nodes; empty for the chart's own.
+    /// The data node image, or empty for the chart's default.
     default Optional<String> nodeImage() {
         return Optional.empty();
     }
 
-    /// Sends a signal to the main process of a pod, from outside of it.
+    /// Sends a signal to the main process of a pod, from outside the pod.
     ///
-    /// @return whether this cluster lets one do that
+    /// @return whether this cluster supports sending signals
     default boolean signal(String namespace, String pod, String signal) throws IOException, InterruptedException {
         return false;
     }
 
-    /// The last test is over.
+    /// Releases the cluster after the last test.
     void giveBack() throws IOException, InterruptedException;
 }

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// What only a cluster shows of TLS: a kubelet renews files under running nodes, and rolling updates change the mode.
+/// TLS tests that need a full cluster: the kubelet refreshes the certificate files of running data nodes, and rolling
+/// updates change the TLS mode.
 final class TlsE2E {
     @RegisterExtension
     static final KubernetesCluster CLUSTER = new KubernetesCluster();

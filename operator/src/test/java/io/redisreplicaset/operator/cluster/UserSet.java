@@ -39,7 +39,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/// A set as its user sees it: what `kubectl` shows, and what its Services lead to.
+/// A set as its user sees it, through `kubectl` and the set's Services.
 public final class UserSet {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -86,14 +86,14 @@ public final class UserSet {
         cluster.kubectl("annotate", "rrs", name, "--overwrite", annotation);
     }
 
-    /// Returns when the operator has completed the switchover or given it up.
+    /// Returns when the operator has completed or aborted the switchover.
     void requestSwitchover(String target) throws IOException, InterruptedException {
         annotate(SWITCHOVER + "=" + target);
         await().atMost(PATIENCE)
                 .until(() -> !resource().get().getMetadata().getAnnotations().containsKey(SWITCHOVER));
     }
 
-    /// Prepares a test. The operator may give a switchover up on a busy cluster, so this retries.
+    /// Switches over as test setup. Retries, because the operator may abort a switchover on a busy cluster.
     void makeMaster(String target) throws IOException, InterruptedException {
         for (int tries = 0; tries < MAX_SWITCHOVER_TRIES && !master().equals(target); tries++) {
             requestSwitchover(target);
@@ -225,7 +225,7 @@ public final class UserSet {
         return pods().stream().map(pod -> pod.getMetadata().getUid()).toList();
     }
 
-    /// Which node follows which.
+    /// Maps each replica to the data node that it replicates from.
     Map<String, String> upstreams() {
         Map<String, String> upstreams = new TreeMap<>();
         for (DataNodeStatus node : status().nodes()) {
@@ -244,12 +244,12 @@ public final class UserSet {
         return new String(Base64.getDecoder().decode(secret.getData().get("password")), StandardCharsets.UTF_8);
     }
 
-    /// The reasons of the Events about it.
+    /// Returns the distinct reasons of the set's Events.
     List<String> reasons() {
         return events().stream().map(Event::getReason).distinct().toList();
     }
 
-    /// Another thread writes the Events, a moment after what they tell of.
+    /// Polls, because the operator writes Events asynchronously.
     void awaitReasons(String... wanted) {
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(reasons()).contains(wanted));
     }
@@ -273,7 +273,7 @@ public final class UserSet {
         return new PacedWriter(() -> door, password(), replyMillis);
     }
 
-    /// A writer that asks the Sentinel ports of the present pods, and connects to the master's pod itself.
+    /// Returns a writer that discovers the master through the current pods' Sentinel ports and connects to its pod.
     PacedWriter sentinelWriter(int replyMillis) {
         assumeTrue(servicesAreReachable(), "this machine is outside of the cluster's network");
         List<HostAndPort> sentinels = pods().stream()
@@ -301,8 +301,8 @@ public final class UserSet {
         throw new JedisConnectionException("none of " + sentinels + " names a master");
     }
 
-    /// Where its Service leads to the master: the Service itself where this machine reaches it, else one on a port of
-    /// the hosts, which follows the label.
+    /// Returns the address of the master Service if this machine can reach ClusterIPs. Otherwise returns that of a
+    /// NodePort Service that selects the master by its role label.
     HostAndPort masterDoor() {
         Service service = client().services()
                 .inNamespace(cluster.namespace())
@@ -311,7 +311,7 @@ public final class UserSet {
         return servicesAreReachable() ? new HostAndPort(service.getSpec().getClusterIP(), REDIS) : nodePort();
     }
 
-    /// A connection through its Service, once that leads to the master.
+    /// Connects through the master Service, retrying until it routes to the master.
     Jedis connect() {
         HostAndPort door = masterDoor();
         return await(name + " is reached at " + door)
@@ -326,7 +326,7 @@ public final class UserSet {
                         Jedis::isConnected);
     }
 
-    /// Asked about the one Service that always has an endpoint.
+    /// Probes the `kubernetes` Service, the only one that always has an endpoint.
     private boolean servicesAreReachable() {
         String api = client().services()
                 .inNamespace("default")

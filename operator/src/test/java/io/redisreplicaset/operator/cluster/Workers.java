@@ -36,7 +36,7 @@ final class Workers {
         await(name + " is ready").atMost(UserSet.PATIENCE).until(() -> isReady(name));
     }
 
-    /// What Kubernetes reports, which lags behind a power-off by the grace period.
+    /// Returns the Ready condition, which lags behind a power-off by the grace period.
     boolean isReady(String name) {
         return Readiness.isNodeReady(client.nodes().withName(name).require());
     }
@@ -55,7 +55,7 @@ final class Workers {
         }
     }
 
-    /// Call it after the test's volumes are gone.
+    /// Restores the original number of workers. Call it after the test's volumes are deleted.
     void restoreCount() throws IOException, InterruptedException {
         scale(originalCount);
     }

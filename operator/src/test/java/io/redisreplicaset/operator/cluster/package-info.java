@@ -1,13 +1,13 @@
-/// Tests on a whole Kubernetes: controllers, kubelet, containers, and the operator as it is shipped.
+/// End-to-end tests on a full Kubernetes cluster: controllers, kubelet, containers and the packaged operator.
 ///
-/// [KubernetesCluster] hands each class a namespace of its own on a cluster with the operator in it; the tests do not
-/// know where the cluster came from. Where none can be had, the class is skipped, and says in one line why.
+/// [KubernetesCluster] gives each test class its own namespace on a cluster with the operator installed. The tests do
+/// not depend on the kind of cluster. If none is available, the class is skipped with a one-line reason.
 ///
-/// | cluster | when | how the images get there |
+/// | cluster | used when | source of the images |
 /// |---|---|---|
 /// | [GivenCluster] | `RRS_KUBECONFIG` names one | it has or pulls `RRS_OPERATOR_IMAGE` and `RRS_NODE_IMAGE` |
-/// | [K3sCluster] | a Docker engine answers and has the k3s image | from the tars that `make image` writes |
-/// | [DevelopmentCluster] | `config/cluster/up` can start one | likewise |
+/// | [K3sCluster] | Docker is running and has the k3s image | the tars that `make image` writes |
+/// | [DevelopmentCluster] | `config/cluster/up` can start one | the same tars |
 @NullMarked
 package io.redisreplicaset.operator.cluster;
 

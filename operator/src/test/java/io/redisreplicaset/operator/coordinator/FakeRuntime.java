@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A set of nodes that exist and have no address yet, so that nobody can be asked.
+/// A runtime whose data nodes exist but have no address yet, so none can be polled.
 class FakeRuntime implements SetRuntime {
     final MemoryStore store = new MemoryStore();
     final List<String> told = new CopyOnWriteArrayList<>();

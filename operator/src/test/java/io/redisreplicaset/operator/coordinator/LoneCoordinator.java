@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/// One coordinator of a [RealSet], with a thread and a clock of its own. It can be told where to die.
+/// One coordinator of a [RealSet], with its own thread and clock. A test can make it crash at a chosen point.
 final class LoneCoordinator extends FakeRuntime {
     private final RealSet set;
     private final MonotonicClock clock = new MonotonicClock();
@@ -76,19 +76,19 @@ final class LoneCoordinator extends FakeRuntime {
                 wakes.drainPermits();
             }
         } catch (InterruptedException | Death ended) {
-            // As if its process had.
+            // The thread ends, which simulates a crash of the coordinator's process.
         }
     }
 
-    /// From here on it writes the record so often and no more.
+    /// Makes the coordinator crash at the given save of the record, counted from now.
     ///
-    /// @param beforeTheLast the last of them does not come to the store any more
+    /// @param beforeTheLast whether it crashes before that save reaches the store
     void dieAtSave(int number, boolean beforeTheLast) {
         diesBeforeItSaves = beforeTheLast;
         savesToLive.set(number);
     }
 
-    /// At whatever it is doing.
+    /// Stops the coordinator immediately, as a crash would.
     void die() throws InterruptedException {
         isDead = true;
         coordinator.close();

@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.coordinator;
 import io.redisreplicaset.operator.topology.SetRecord;
 import java.util.Optional;
 
-/// A record that any number of coordinators compare and set.
+/// An in-memory set record that any number of coordinators update by compare-and-swap.
 final class MemoryStore {
     private SetRecord record = SetRecord.initial("1");
 
@@ -19,7 +19,7 @@ final class MemoryStore {
         return Optional.of(record);
     }
 
-    /// As somebody does who did not ask.
+    /// Overwrites the record without a version check.
     synchronized void put(SetRecord next) {
         record = next.withVersion(String.valueOf(Long.parseLong(record.version()) + 1));
     }

@@ -7,7 +7,7 @@ import io.redisreplicaset.operator.topology.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Word for word as docs/node-protocol.md has them.
+/// Checks that the commands match docs/node-protocol.md exactly.
 final class NodeCommandTest {
     private static final String SET_ID = "2f6c0f3e";
     private static final Address ADDRESS = new Address("10.0.0.1", 6379);

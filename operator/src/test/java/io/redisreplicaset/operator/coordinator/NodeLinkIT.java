@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The link to one node, while things happen to that node.
+/// Tests the operator's connection to a real data node that is fenced, promoted, frozen and killed.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("smoke")
 final class NodeLinkIT {
@@ -207,8 +207,8 @@ final class NodeLinkIT {
         return new NodeLink(name, new Address("127.0.0.1", node.port()), runtime, poll, clock, news::incrementAndGet);
     }
 
-    /// A command has one try of 300 ms, which is little for a node that has just started and writes to its disk: it is
-    /// repeated until it was answered. What these commands do, and what they are refused, is the same each time.
+    /// Retries the command until it gets a reply, because the 300 ms timeout is short for a data node that has just
+    /// started and writes to disk. These commands are idempotent, and so are their rejections.
     private void run(NodeCommand command) {
         await().atMost(ofSeconds(20)).pollDelay(ZERO).until(() -> {
             link.run(command);
@@ -216,7 +216,7 @@ final class NodeLinkIT {
         });
     }
 
-    /// A status is there a moment before anybody is told.
+    /// Waits for the change callback, which runs shortly after the status is stored.
     private void awaitNews(int before) {
         await().atMost(ofSeconds(20)).until(() -> news.get() > before);
     }
@@ -235,7 +235,7 @@ final class NodeLinkIT {
                 .until(() -> link.status().known().isEmpty());
     }
 
-    /// A reply that comes late makes it unknown for a moment.
+    /// Waits for a known status, because a late reply makes it briefly unknown.
     private NodeStatus known() {
         return await().atMost(ofSeconds(20))
                 .pollDelay(ZERO)

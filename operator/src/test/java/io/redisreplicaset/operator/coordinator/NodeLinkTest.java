@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The end of a link that waits for a reply. The node takes connections and says nothing, and the link is patient:
-/// whoever waits for the reply in these tests waits for too long.
+/// Tests closing a link that is waiting for a reply. The fake data node accepts connections but never replies, and the
+/// link's timeout is so long that any thread that waits for it fails the test.
 final class NodeLinkTest {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Duration TOO_LONG = Duration.ofSeconds(60);

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `REPLICASET PROFILE` at a real node.
+/// Tests `REPLICASET PROFILE` against a real data node.
 final class NodeProfileIT {
     @Test
     void a_profile_is_taken_whole_or_not_at_all_and_only_as_a_start_would_take_it(@TempDir Path directory)

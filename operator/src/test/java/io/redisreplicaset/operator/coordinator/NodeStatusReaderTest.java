@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The words are those of docs/node-protocol.md.
+/// Tests parsing of the status fields defined in docs/node-protocol.md.
 final class NodeStatusReaderTest {
     private static final String SET_ID = "2f6c0f3e";
 
-    /// Whose status it is, and how much data that node holds.
+    /// The required fields, which identify the data node and how much data it holds.
     private static final List<String> WITHOUT_DEFAULT =
             List.of("setId", "name", "nodeId", "runId", "role", "promisedEpoch", "historyEpoch", "rootEpoch", "offset");
 
-    /// Fields of the protocol by which nothing is decided here.
+    /// Protocol fields that affect no operator decision.
     private static final List<String> OF_NO_CONSEQUENCE =
             List.of("version", "replid", "replid2", "secondOffset", "committedOffset", "replicas");
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The operator's link to a node that takes nothing but TLS, and only from those who show a certificate.
+/// Tests the operator's connection to a data node that requires TLS and a client certificate.
 final class NodeTlsIT {
     private static TestCertificates authority;
     private static Credentials first;

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.LockSupport;
 
-/// Looks at all nodes all the time, and remembers who had open writes in which epoch.
+/// Polls all data nodes continuously, and records which accepted writes in each epoch.
 final class OpenWrites {
     private static final long BETWEEN_LOOKS_NANOS = 3_000_000;
 
@@ -44,7 +44,7 @@ final class OpenWrites {
         }
     }
 
-    /// By epoch, the nodes that were seen to take writes in it.
+    /// Stops polling and returns, for each epoch, the data nodes that were seen to accept writes.
     Map<Long, Set<String>> end() throws InterruptedException {
         ends = true;
         for (Thread looker : lookers) {

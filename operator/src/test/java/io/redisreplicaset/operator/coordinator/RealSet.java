@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Three real nodes and one record of them, for any number of coordinators.
+/// Three real data nodes and one set record, shared by any number of coordinators.
 final class RealSet {
     static final String ID = "2f6c0f3e";
     private static final String LOOPBACK = "127.0.0.1";
@@ -45,7 +45,7 @@ final class RealSet {
         return start(directory, LOOPBACK);
     }
 
-    /// @param host what coordinators know the nodes by. Tests reach them at 127.0.0.1 in any case
+    /// @param host the address that coordinators use for the data nodes; tests always use 127.0.0.1
     static RealSet start(Path directory, String host) throws IOException {
         RealSet set = new RealSet(directory, host, FreePorts.inARow(NODES));
         for (int ordinal = 0; ordinal < NODES; ordinal++) {
@@ -65,7 +65,7 @@ final class RealSet {
         return nodes.get(name.charAt(name.length() - 1) - '0');
     }
 
-    /// As a kubelet does.
+    /// Restarts a data node on its existing disk, as a kubelet would.
     void startAgain(String name) throws IOException {
         int ordinal = name.charAt(name.length() - 1) - '0';
         nodes.set(ordinal, startNode(ordinal));
@@ -101,7 +101,7 @@ final class RealSet {
         return store.record().master().map(master -> master.node().name()).orElse("");
     }
 
-    /// A master of the recorded epoch that takes writes, and all others follow it.
+    /// Waits until the master of the recorded epoch accepts writes and all other nodes are synced replicas.
     void awaitHealthy() {
         await("a healthy set")
                 .atMost(ofSeconds(90))

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Today's operator reads what the nodes of each release say. The data node's `MemberStatusTest` sees to it that the
-/// recording of the release that is being made is what that node says.
+/// Checks that the current operator can parse the data node status of every release. The data node's `MemberStatusTest`
+/// keeps the recording of the upcoming release equal to the real reply.
 final class RecordedStatusTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.1", "0.2", "0.3"})
@@ -36,7 +36,7 @@ final class RecordedStatusTest {
         });
     }
 
-    /// One line each of what was on the wire.
+    /// Returns the recorded RESP reply, with its CRLF line endings restored.
     static byte[] recorded(String release) throws IOException {
         String name = "/resp/status-" + release + ".txt";
         try (InputStream in = Objects.requireNonNull(RecordedStatusTest.class.getResourceAsStream(name), name)) {

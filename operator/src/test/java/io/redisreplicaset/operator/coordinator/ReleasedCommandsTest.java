@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Today's operator says to a node what that node's own release said. What comes back is in [RecordedStatusTest].
+/// Checks that the current operator sends the same commands as each earlier release. [RecordedStatusTest] covers the
+/// replies.
 final class ReleasedCommandsTest {
     private static final String COMMANDS = "commands.txt";
     private static final Address MASTER = new Address("10.0.0.1", 6379);

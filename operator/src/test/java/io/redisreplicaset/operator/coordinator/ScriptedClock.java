@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/// A clock that a test moves. Any thread may read it.
+/// A clock that the test advances. Any thread may read it.
 final class ScriptedClock implements InstantSource {
     private volatile Instant now;
     private final Duration tick;
@@ -18,7 +18,7 @@ final class ScriptedClock implements InstantSource {
         return new ScriptedClock(start, Duration.ZERO);
     }
 
-    /// Moves on by itself, by so much whenever somebody looks.
+    /// Returns a clock that advances by `tick` on every read.
     static ScriptedClock ticking(Instant start, Duration tick) {
         return new ScriptedClock(start, tick);
     }

@@ -206,7 +206,7 @@ final class SetCoordinatorTest {
                 isSettling.countDown();
             }
         };
-        // Nothing to do but to wait for another coordinator, for as long as the clock stands still.
+        // With a stopped clock, the reconcile waits indefinitely for the other coordinator's attempt.
         runtime.store.put(openAttempt());
         SetCoordinator coordinator = new SetCoordinator("me", runtime, ScriptedClock.at(Scene.NOW), () -> {});
         Thread settling = Thread.ofVirtual().start(() -> {
@@ -237,7 +237,7 @@ final class SetCoordinatorTest {
     }
 
     private SetCoordinator coordinator(FakeRuntime runtime) {
-        // In this thread: the clock ticks at each look, and would run ahead of threads that are late.
+        // Run actions on this thread: the clock advances on every read and would outrun slow threads.
         return new SetCoordinator("me", runtime, clock, wakes::incrementAndGet, Runnable::run);
     }
 

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Nobody is trusted to be alone, or to come to an end with what it began: real nodes, one record, and coordinators
-/// that get in each other's way or die.
+/// Tests coordinators that run concurrently or crash during a failover, with real data nodes and one shared record.
 final class TwoCoordinatorsIT {
     @TempDir
     private Path directory = Path.of("");

@@ -114,7 +114,7 @@ final class ViewBuilderTest {
         said.says(SceneNode.master(0));
         look(NOW, process("cache-0", "a", true));
 
-        // The runtime knows of the new process already, the link to the old one does not yet.
+        // The runtime already reports the new process, while the link still has the old one's status.
         assertThat(only(NOW.plusMillis(5), process("cache-0", "b", false)).restarted())
                 .isTrue();
         assertThat(only(NOW.plusMillis(10), process("cache-0", "b", false)).restarted())
@@ -166,7 +166,7 @@ final class ViewBuilderTest {
 
     @Test
     void a_node_that_speaks_of_an_epoch_beyond_reach_is_as_good_as_silent() {
-        // Else the next election would go above that epoch, and every other node would refuse it.
+        // If this epoch were trusted, the next election would exceed it and every other node would reject that.
         said.says(SceneNode.replica(1).ofEpoch(Long.MAX_VALUE - 1));
 
         assertThat(only(NOW, process("cache-1", "a", true)).status())
@@ -205,7 +205,7 @@ final class ViewBuilderTest {
                 Optional.empty());
     }
 
-    /// What the nodes said last.
+    /// The latest replies of the data nodes.
     private static final class Said implements ViewBuilder.Answers {
         final Map<String, Observation<NodeStatus>> facts = new HashMap<>();
         final Map<String, RejectedCommand> refusals = new HashMap<>();

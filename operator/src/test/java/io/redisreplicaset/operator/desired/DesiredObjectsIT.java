@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A real API server takes every object of every sample, in a namespace that enforces the restricted pod security.
+/// Checks that a real API server accepts every object of every sample under the `restricted` Pod Security Standard.
 final class DesiredObjectsIT {
     private static final PatchContext APPLY = new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
@@ -58,7 +58,7 @@ final class DesiredObjectsIT {
                     objects.add(NodeSecret.holding(set, NodeSecret.reference(set), NodeSecret.generate(new Random(1))));
                     for (HasMetadata object : objects) {
                         client().resource(object).patch(APPLY);
-                        // Not the first: an API server stores a claim once more, unchanged, at its first update.
+                        // Ignore the first apply: the API server rewrites an unchanged PVC on its first update.
                         HasMetadata second = client().resource(object).patch(APPLY);
                         HasMetadata third = client().resource(object).patch(APPLY);
 

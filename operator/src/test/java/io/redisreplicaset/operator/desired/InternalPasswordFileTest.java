@@ -35,7 +35,7 @@ final class InternalPasswordFileTest {
                 .toList();
     }
 
-    /// As the kubelet expands it.
+    /// Returns the password file argument, with variables expanded as the kubelet does.
     private String fileOnTheCommandLine() {
         Container node = pod.getSpec().getContainers().getFirst();
         String file = node.getArgs().get(node.getArgs().indexOf("--replicaset-password-file") + 1);

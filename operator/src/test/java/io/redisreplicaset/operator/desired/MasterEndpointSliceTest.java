@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Where the master's Service leads.
+/// Tests the EndpointSlice of the master Service.
 final class MasterEndpointSliceTest {
     private final RedisReplicaSet set;
 
@@ -96,7 +96,7 @@ final class MasterEndpointSliceTest {
                 .contains("cache-1");
         assertThat(MasterEndpointSlice.targetPod(slice, List.of(pod(0, "10.0.0.0"), pod(1, "10.0.0.2"))))
                 .isEmpty();
-        // Another pod may have got the address of the one before.
+        // Another pod may have reused the IP address.
         assertThat(MasterEndpointSlice.targetPod(slice, List.of(pod(0, "10.0.0.1"))))
                 .isEmpty();
     }
@@ -120,7 +120,7 @@ final class MasterEndpointSliceTest {
         assertThat(MasterEndpointSlice.shouldKeep(slice, pods.get(1), pods, 8)).isTrue();
     }
 
-    /// The set's status was lost, and with it the epochs that nobody became master of.
+    /// If the set's status is lost, so are the epochs that had no master, and the slice's epoch can be ahead.
     @Test
     void no_epoch_keeps_clients_at_a_pod_that_is_gone() {
         EndpointSlice slice = slice(pod(1, "10.0.0.1"), 7);

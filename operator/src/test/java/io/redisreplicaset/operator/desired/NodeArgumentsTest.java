@@ -26,9 +26,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// The command line is a contract with the data node, so the data node's own reader is asked about it.
+/// The command line is a contract with the data node, so these tests use the data node's own config parser.
 final class NodeArgumentsTest {
-    /// What the operator only proposes.
+    /// Operator defaults that the user may override.
     private static final Set<String> DEFAULTS = Set.of("--save", "--repl-diskless-sync-delay");
 
     @TestFactory
@@ -122,13 +122,13 @@ final class NodeArgumentsTest {
         });
     }
 
-    /// What the second node makes of its command line and its profile.
+    /// Returns the settings that data node 1 derives from its command line and its profile.
     private static Settings started(RedisReplicaSet set) throws ConfigException {
         String text = ProfileText.of(RuntimeConfig.first(DesiredRuntimeConfig.ofConfig(set.getSpec()), Instant.EPOCH));
         return io.redisreplicaset.datanode.config.Profile.parse(text).over(read(NodeArguments.arguments(set, 1)));
     }
 
-    /// As the node splits its command line: a word with two dashes begins a directive.
+    /// Parses the arguments as the data node does: an argument that starts with `--` begins a directive.
     private static Settings read(List<String> arguments) throws ConfigException {
         SettingsBuilder builder = new SettingsBuilder();
         for (int i = 0; i < arguments.size(); i += 2) {

@@ -37,13 +37,13 @@ final class NodeImageTest {
                         assertThat(NodeImage.next(unsaid, runsOld, NEW, phase)).isEqualTo(OLD));
     }
 
-    /// The first nodes with it did not come to serve, and the operator was rolled back, or mended.
+    /// The first pods with the image never became ready, and the operator was then rolled back or fixed.
     @Test
     void an_update_that_stands_still_over_an_image_gets_another_one() {
         assertThat(NodeImage.next(unsaid, runsOld, NEW, Phase.UPDATING)).isEqualTo(NEW);
     }
 
-    /// The chart named an image that nobody has, and was mended.
+    /// The chart named an image that does not exist, and was then fixed.
     @Test
     void a_set_that_never_began_has_no_image_to_keep() {
         RedisReplicaSetStatus neverBegan =

@@ -40,7 +40,7 @@ final class NodePodsTest {
 
     @Test
     void a_users_label_never_hides_one_of_ours() {
-        // The rules refuse such a spec; this is the second fence.
+        // Validation rejects such a spec; this tests the second line of defense.
         Pod pod = pod("podLabels: {redisreplicaset.io/role: master, team: a}", 0, NodeRole.REPLICA);
 
         assertThat(pod.getMetadata().getLabels())

@@ -25,8 +25,8 @@ final class PodRevisionTest {
             terminationGracePeriodSeconds: 60
             """;
 
-    /// Pinned: these hashes stand on the pods of running sets. A release that changes one of them restarts every node
-    /// of every set, and must want to.
+    /// These hashes are pinned because the pods of running sets carry them. Changing one restarts every data node
+    /// of every set, so it must be deliberate.
     @Test
     void an_upgrade_of_the_operator_restarts_no_pod() {
         assertThat(PodRevision.of(SpecYaml.spec("{}"), "image")).isEqualTo("55415f69c7");
@@ -84,7 +84,7 @@ final class PodRevisionTest {
 
     @Test
     void every_node_of_a_set_says_the_same_about_isolation() {
-        // Below three nodes the default is another one, so the pods from before the scaling have to go.
+        // The default isolation differs below three nodes, so scaling across that limit must replace the pods.
         assertThat(PodRevision.of(SpecYaml.spec("replicas: 2"), "image"))
                 .isNotEqualTo(PodRevision.of(SpecYaml.spec("replicas: 3"), "image"));
         assertThat(PodRevision.of(SpecYaml.spec("{replicas: 2, failover: {isolation: KeepWriting}}"), "image"))

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// What becomes of each sample, to read: golden files beside this test's resources.
+/// Compares the objects generated for each sample with readable golden files in the test resources.
 final class SampleObjectsTest {
     static final String IMAGE = "registry.example.com/node:1";
 
@@ -63,7 +63,7 @@ final class SampleObjectsTest {
         };
     }
 
-    /// Everything that a set has, with one of its nodes, and without the Secret, which is drawn.
+    /// Returns the set's objects for one data node, except the Secret, whose content is random.
     static List<HasMetadata> objects(RedisReplicaSet set, NodeRole role, int ordinal) {
         List<HasMetadata> objects = new ArrayList<>();
         objects.add(pod(set, ordinal, role, IMAGE));
@@ -77,7 +77,7 @@ final class SampleObjectsTest {
         return objects;
     }
 
-    /// Of a set that has the TLS that it asks for.
+    /// Returns a pod with the TLS setup that the spec requests.
     static Pod pod(RedisReplicaSet set, int ordinal, NodeRole role, String image) {
         return NodePods.pod(set, ordinal, role, image, TlsSetup.wantedBy(set.getSpec()));
     }

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// The objects beside the pods.
+/// Tests a set's child objects other than pods.
 final class SetObjectsTest {
     private final RedisReplicaSet set = SpecYaml.set("cache", "{}");
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/// The pods that reach a store: those of backup Jobs, and the first pod of a restored set.
+/// Tests the pods that access a backup store: those of backup Jobs, and the first pod of a restored set.
 final class TransferPodsTest {
     private static final String ROLE = "{s3: {bucket: b, serviceAccountName: backups}}";
 

@@ -97,8 +97,8 @@ final class UpkeepObjectsTest {
                 .contains("6693 MiB");
     }
 
-    /// The rules are in a package that knows nothing of pods: a volume, port or variable that is added to one must be
-    /// added to them.
+    /// The validation rules cannot see the pod builder, so each volume, port or variable that is added to the pod
+    /// must also be added to the rules.
     @Test
     void all_that_the_operator_puts_into_a_pod_is_refused_in_a_template() {
         RedisReplicaSet set = SpecYaml.set("cache", "{tls: {}, resources: {limits: {memory: 1Gi}}}");

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Roles are read from the nodes: where the record is behind, the record is wrong.
+/// The roles that data nodes report are authoritative, so a stale record is corrected to match them.
 final class AdoptionTest {
-    /// Node 1 is master of epoch 4, and the record knows of epoch 1.
+    /// Node 1 is master of epoch 4, but the record is still at epoch 1.
     private static SetSketch behind() {
         return SetSketch.running(3).with(1, node -> {
             node.role = NodeRole.MASTER;
@@ -51,7 +51,7 @@ final class AdoptionTest {
         assertThat(saved.rootEpoch()).isEqualTo(1);
     }
 
-    /// Who voted before them is not known, and they decide alone only when their marker is committed.
+    /// The previous voters are unknown, and the new voters decide alone only once their marker is committed.
     @Test
     void voters_that_have_committed_nothing_yet_are_not_taken_for_settled() {
         SetSketch set = behind().with(1, node -> node.committedEpoch = 1);
@@ -71,7 +71,7 @@ final class AdoptionTest {
                 .isTrue();
     }
 
-    /// Its disk may be gone for good, and a master serves.
+    /// The voter's disk may be permanently lost, which must not block adopting a master that is serving.
     @Test
     void a_voter_that_nobody_can_name_is_known_by_its_disk() {
         SetSketch set = behind().with(1, node -> node.voters = List.of("disk-0", "disk-1", "disk-9"));

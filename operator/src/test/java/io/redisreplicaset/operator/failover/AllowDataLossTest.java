@@ -15,7 +15,7 @@ import io.redisreplicaset.operator.topology.SetSketch;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/// What the annotation `allow-data-loss` lets an election do, and for how long.
+/// Tests which elections the `allow-data-loss` annotation permits, and for which epochs.
 final class AllowDataLossTest {
     @Test
     void the_users_word_lets_less_than_enough_elect_under_new_voters() {

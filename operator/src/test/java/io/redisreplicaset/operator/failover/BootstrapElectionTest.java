@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/// Elections of a set that was never begun.
+/// Tests elections in a set that has never had a master.
 final class BootstrapElectionTest {
     private static SetSketch allPromisedFirst(int nodes) {
         SetSketch set = SetSketch.justMade(nodes);
@@ -132,7 +132,7 @@ final class BootstrapElectionTest {
         assertThat(winner(result(set, FailoverKind.BOOTSTRAP))).isEqualTo("cache-0");
     }
 
-    /// The user mends the configuration at the very moment at which the others begin without that node.
+    /// The user fixes the configuration just as the other nodes bootstrap without the failing one.
     @Test
     void goes_on_although_a_node_waits_to_be_made_anew() {
         SetSketch set = SetSketch.justMade(3).with(2, node -> node.refusesToRun("no such value"));

@@ -31,7 +31,7 @@ final class BusyMasterTest {
         return SetSketch.running(3).with(0, node -> node.busy(work, millis));
     }
 
-    /// Its probe fails, and its replicas cannot open their links.
+    /// Makes the master's readiness probe fail and its replicas' links go down.
     private static SetSketch withSymptoms(SetSketch set) {
         set.node(0).readySince = Optional.empty();
         for (int replica : new int[] {1, 2}) {
@@ -86,7 +86,7 @@ final class BusyMasterTest {
         assertThat(begun(StepUnderTest.of(set, memory))).contains(FailoverKind.FAILOVER);
     }
 
-    /// Both apply the long command that the master has just finished.
+    /// Both replicas are applying the long command that the master has just finished.
     @Test
     void busy_replicas_do_not_vote_against_a_master_that_answers() {
         SetSketch set = SetSketch.running(3)

@@ -54,7 +54,7 @@ final class CandidateOrderTest {
         assertThat(best(Optional.of(set.voter(1)))).isEqualTo("cache-2");
     }
 
-    /// It would have to be relieved again at once.
+    /// Promoting a terminating node would immediately require another change of master.
     @Test
     void among_equals_a_node_that_is_leaving_comes_last() {
         set.node(0).deleting = true;

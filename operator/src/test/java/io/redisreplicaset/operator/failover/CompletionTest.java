@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The end of an attempt whose target is master.
+/// Tests the completion of a failover attempt once its target has become master.
 final class CompletionTest {
     private static final long EPOCH = 2;
 

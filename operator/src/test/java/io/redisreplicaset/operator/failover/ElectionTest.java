@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /// Elections in epoch 2 of a set whose epoch 1 had node 0 as master.
 final class ElectionTest {
-    // ------------------------------------------------------------------ who and how many
+    // ------------------------------------------------------------------ winner and quorum
 
     @Test
     void the_one_that_holds_the_most_wins() {
@@ -36,7 +36,8 @@ final class ElectionTest {
                 .isEqualTo("cache-2");
     }
 
-    /// What a node tells after a write of its master failed on it, or while it copies over its old data.
+    /// Sets the status that a replica reports after it failed to apply a write, or while a full sync overwrites its
+    /// data.
     private static void holdsNothingThatCounts(NodeSketch node) {
         node.holds(0, 0);
         node.empty = false;
@@ -155,7 +156,7 @@ final class ElectionTest {
         assertThat(winner(failover(set))).isEqualTo("cache-0");
     }
 
-    /// Then the record was lost, or is an old one, and somebody else may have been master since.
+    /// An unreserved epoch means that the record is lost or stale, so another node may have been master since.
     @Test
     void a_master_that_heard_of_an_epoch_which_was_never_reserved_does_not_win_alone() {
         SetSketch set = SetSketch.running(3)
@@ -206,7 +207,7 @@ final class ElectionTest {
         assertThat(failover(set)).isInstanceOf(ElectionResult.Lacking.class);
     }
 
-    // ------------------------------------------------------------------ who may not
+    // ------------------------------------------------------------------ ineligible candidates
 
     @Test
     void data_of_another_beginning_is_never_a_candidate() {
@@ -256,7 +257,7 @@ final class ElectionTest {
         assertThat(winner(failover(set))).isEqualTo("cache-0");
     }
 
-    // ------------------------------------------------------------------ nothing where there was something
+    // ------------------------------------------------------------------ voters that lost their data
 
     @Test
     void nobody_without_data_wins_while_others_may_have_some() {
@@ -386,7 +387,7 @@ final class ElectionTest {
         assertThat(won(change(set, third)).votersBefore()).isEqualTo(VotersBefore.ARE_DISMISSED);
     }
 
-    // ------------------------------------------------------------------ look before you fence
+    // ------------------------------------------------------------------ forecast before fencing
 
     @Test
     void a_forecast_counts_who_answers_now() {

@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.topology.SetSketch;
 import io.redisreplicaset.operator.topology.VoterGroup;
 import java.util.Optional;
 
-/// Elections in epoch 2, and what tests ask of their result.
+/// Helpers that run an election in epoch 2 and inspect its result.
 final class ElectionUnderTest {
     static final long EPOCH = 2;
 

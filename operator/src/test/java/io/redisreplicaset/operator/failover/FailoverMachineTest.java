@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/// A set at rest: when nothing is done, and what begins an attempt.
+/// Tests when a set with no open attempt is left alone, and which conditions start an attempt.
 final class FailoverMachineTest {
     private static Attempt begun(StepUnderTest step) {
         return step.requireSaved().attempt().orElseThrow();
@@ -35,7 +35,7 @@ final class FailoverMachineTest {
                 .with(2, node -> node.hears(0, false, 200));
     }
 
-    // ------------------------------------------------------------------ nothing
+    // ------------------------------------------------------------------ steady state
 
     @Test
     void a_set_that_runs_well_is_left_alone() {
@@ -53,8 +53,8 @@ final class FailoverMachineTest {
 
     // ------------------------------------------------------------------ a dead master
 
-    /// It was left in a manifest by an earlier set of that name. As master of just that epoch, this set would go on
-    /// without its data whenever too few voters answer, and ask nobody.
+    /// The annotation was left in the manifest by an earlier set of the same name. With a master in that epoch,
+    /// this set would accept data loss without approval whenever too few voters respond.
     @Test
     void an_epoch_that_was_allowed_to_lose_data_before_it_began_gets_no_master() {
         SetSketch set = masterGone();
@@ -147,7 +147,7 @@ final class FailoverMachineTest {
         assertThat(step.wakesAt()).isEqualTo(set.now.plus(SetSketch.TIMEOUT.dividedBy(4)));
     }
 
-    // ------------------------------------------------------------------ wishes
+    // ------------------------------------------------------------------ planned changes
 
     @Test
     void a_planned_switchover_pauses_first() {
@@ -247,7 +247,7 @@ final class FailoverMachineTest {
         assertThat(StepUnderTest.of(set).deeds()).isEmpty();
     }
 
-    /// An attempt of epoch 5 wrote its target and came to nothing; node 1 has promised it.
+    /// An attempt in epoch 5 recorded its target and was then aborted. Node 1 has promised that epoch.
     private static SetSketch targetedInVain() {
         SetSketch set = SetSketch.running(3).with(1, node -> node.promised(5));
         Attempt vain = set.attempt(5, FailoverKind.FAILOVER, FailoverStage.FENCING)
@@ -274,7 +274,7 @@ final class FailoverMachineTest {
         assertThat(StepUnderTest.of(set).saved()).isEmpty();
     }
 
-    // ------------------------------------------------------------------ settling
+    // ------------------------------------------------------------------ committing voter changes
 
     private static SetSketch unsettled() {
         SetSketch set = SetSketch.running(3);
@@ -341,7 +341,7 @@ final class FailoverMachineTest {
                 .isTrue();
     }
 
-    // ------------------------------------------------------------------ first start
+    // ------------------------------------------------------------------ bootstrap
 
     @Test
     void a_first_start_begins_when_all_nodes_are_there() {

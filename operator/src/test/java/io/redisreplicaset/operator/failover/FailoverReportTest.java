@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Where the time of a failover begins, and that it counts once, whichever coordinator records it.
+/// Tests the start time of a failover, and that it is counted once regardless of which coordinator records it.
 final class FailoverReportTest {
     private static final long EPOCH = 2;
 
@@ -146,7 +146,7 @@ final class FailoverReportTest {
         return StepUnderTest.of(set);
     }
 
-    /// @return the memory of a coordinator that saw the attempt while it was open
+    /// @return the state of a coordinator that saw the attempt while it was open
     private CoordinatorState closeAndPromote(FailoverKind kind, int target) {
         promote(set.attempt(EPOCH, kind, FailoverStage.FENCING), target);
         CoordinatorState witness = StepUnderTest.watching(set);

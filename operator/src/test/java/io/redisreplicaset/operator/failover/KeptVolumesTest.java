@@ -22,10 +22,10 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Elections of a set whose record is lost, or an old one, over nodes that hold data: it was created again on volumes
-/// that were kept, or its status came back from a backup.
+/// Tests elections when the nodes hold data but the record is lost or stale: the set was recreated on retained volumes,
+/// or its status was restored from a backup.
 final class KeptVolumesTest {
-    /// As many nodes as are wanted now; `voters` of them voted when the last of epoch 4 was written.
+    /// Returns a recreated set of `replicas` nodes, whose data was last written in epoch 4 with `voters` voters.
     private static SetSketch createdAgain(int replicas, int voters) {
         SetSketch set = SetSketch.justMade(replicas);
         VoterGroup before = set.intent()
@@ -78,7 +78,7 @@ final class KeptVolumesTest {
                 .isEqualTo("bootstrap waits for 3 of 3 nodes, 2 available");
     }
 
-    /// One node tries the configuration first. The others are made behind it, however long that took.
+    /// One data node tries the configuration first, so the others can be created arbitrarily late.
     @Test
     void a_node_that_was_made_late_gets_its_time_too() {
         SetSketch set = createdAgain(3, 3).async().with(2, NodeSketch::silent);
@@ -129,8 +129,8 @@ final class KeptVolumesTest {
         assertThat(lacking(forecast(set)).why()).startsWith("2 intact of 3 voters are needed, 1 available");
     }
 
-    /// Two of four would be enough if it were certain that these four were the last voters. A fifth may have come, and
-    /// have committed writes with the other two.
+    /// Two of four would be enough if these four were certainly the last voters. But a fifth may have joined and
+    /// committed writes with the other two.
     @Test
     void where_one_more_voter_may_have_come_its_write_quorum_is_reckoned_with() {
         SetSketch set = createdAgain(4, 4).with(0, NodeSketch::silent).with(1, NodeSketch::silent);
@@ -162,7 +162,7 @@ final class KeptVolumesTest {
         assertThat(winner(forecast(set))).isEqualTo("cache-0");
     }
 
-    /// The record is from when three voted. Since then there were five, and node 4 of them holds a later history.
+    /// The stale record lists three voters. The set has since had five, and node 4 holds more recent data.
     @Test
     void an_old_record_does_not_say_who_votes() {
         SetSketch set = createdAgain(5, 5).with(3, NodeSketch::silent).with(4, NodeSketch::silent);

@@ -14,7 +14,8 @@ import io.redisreplicaset.operator.topology.StorageKind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// A set without volumes whose voters are all gone, disks and all: nothing can come back, so nobody is asked.
+/// A set without volumes has lost all voters and their disks. No data can return, so it bootstraps again without the
+/// user's approval.
 final class LostCacheTest {
     private static SetSketch cache() {
         SetSketch set = SetSketch.running(3);
@@ -65,7 +66,7 @@ final class LostCacheTest {
         assertThat(StepUnderTest.of(set).step().phase()).isEqualTo(Phase.BLOCKED);
     }
 
-    /// Its host may only be out of reach.
+    /// The voter's Kubernetes node may only be unreachable.
     @Test
     void waits_for_a_voter_that_merely_does_not_answer() {
         SetSketch set = onNewDisks(cache()).with(2, NodeSketch::silent);
@@ -74,7 +75,7 @@ final class LostCacheTest {
         assertThat(StepUnderTest.of(set).step().phase()).isEqualTo(Phase.BLOCKED);
     }
 
-    /// A process that was killed finds the disk of its pod, and what was saved there.
+    /// A restarted container still has its pod's disk and the data saved there.
     @Test
     void waits_for_a_voter_that_was_only_started_again() {
         SetSketch set = onNewDisks(cache());
@@ -85,7 +86,7 @@ final class LostCacheTest {
         assertThat(StepUnderTest.of(set).step().phase()).isEqualTo(Phase.BLOCKED);
     }
 
-    /// There was a moment without that pod. The one that came after it finds no host to run on.
+    /// The coordinator saw the old pod disappear, and its replacement cannot be scheduled.
     @Test
     void does_not_wait_for_a_new_pod_that_cannot_be_started() {
         SetSketch set = onNewDisks(cache()).without(2);
@@ -97,7 +98,7 @@ final class LostCacheTest {
                 .isEqualTo(Optional.of(FailoverKind.BOOTSTRAP));
     }
 
-    /// On one machine a folder outlives its process: that there was a moment without a node says nothing.
+    /// A local data directory outlives its process, so a missing node does not prove that its data is gone.
     @Test
     void a_folder_is_gone_only_when_its_node_answers_for_another() {
         SetSketch set = onNewDisks(cache());

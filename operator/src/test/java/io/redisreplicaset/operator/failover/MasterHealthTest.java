@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// When a master is dead: who has to say so, for one, two, three and five voters.
+/// Tests the evidence required to declare a master dead, for one, two, three and five voters.
 final class MasterHealthTest {
     private static final Duration OLD = Duration.ofHours(1);
 
@@ -47,7 +47,7 @@ final class MasterHealthTest {
         return set.with(0, node -> node.readySince = Optional.empty());
     }
 
-    // ------------------------------------------------------------------ its own word
+    // ------------------------------------------------------------------ the master's own status
 
     @Test
     void a_master_that_all_hear_is_healthy() {
@@ -86,7 +86,7 @@ final class MasterHealthTest {
                 .isEqualTo(new Verdict.Vacant("cache-0 restarted with a different disk"));
     }
 
-    // ------------------------------------------------------------------ three and more
+    // ------------------------------------------------------------------ three or more voters
 
     @Test
     void readiness_alone_never_deposes_a_master_that_its_replicas_hear() {
@@ -208,7 +208,7 @@ final class MasterHealthTest {
                 .isEqualTo(new Verdict.Dead("cache-0: 2 of 2 other voters cannot reach it, it does not answer", 100));
     }
 
-    // ------------------------------------------------------------------ voters that never heard it
+    // ------------------------------------------------------------------ voters that never reached the master
 
     @Test
     void a_voter_that_started_after_the_master_was_gone_votes_as_a_second_witness() {
@@ -266,7 +266,7 @@ final class MasterHealthTest {
         assertThat(isDead(SetSketch.running(1).without(0))).isTrue();
     }
 
-    // ------------------------------------------------------------------ two, and one
+    // ------------------------------------------------------------------ one or two voters
 
     @Test
     void of_two_voters_the_other_one_decides_with_readiness_and_probe() {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The master's host is cordoned, and the replicas that are tried do not catch up.
+/// The master's Kubernetes node is cordoned, and the switchover targets do not catch up.
 final class MissedSwitchoversTest {
     private final SetSketch set = SetSketch.running(3);
     private CoordinatorState memory = StepUnderTest.watching(set);
@@ -43,7 +43,7 @@ final class MissedSwitchoversTest {
         }
     }
 
-    /// Lets the next switchover begin, however long that takes, and run out of time.
+    /// Advances time until the next switchover starts and times out, and returns its target.
     private String miss() {
         for (StepUnderTest step = step(); step.saved().isEmpty(); step = step()) {
             pass(Duration.between(set.now, step.wakesAt()));

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// An attempt from its reservation to one of its two exits.
+/// Tests a failover attempt from the reservation of its epoch until it completes or is aborted.
 final class OpenAttemptTest {
     private static final long EPOCH = 2;
 
@@ -76,7 +76,7 @@ final class OpenAttemptTest {
         assertThat(step.step().phase()).isEqualTo(Phase.FAILING_OVER);
     }
 
-    /// The writes of node 0 are held, and node 2 holds everything. Nobody has answered since the attempt began.
+    /// Writes on node 0 are paused, and node 2 has caught up. No node has replied since the attempt began.
     private static SetSketch switchingOver() {
         SetSketch set = SetSketch.running(3).with(0, node -> node.paused = true);
         Attempt open = set.attempt(EPOCH, FailoverKind.SWITCHOVER, FailoverStage.PAUSING)
@@ -355,7 +355,7 @@ final class OpenAttemptTest {
         assertThat(saved.targetedEpoch()).isEqualTo(EPOCH);
     }
 
-    // ------------------------------------------------------------------ attempts of others
+    // ------------------------------------------------------------------ attempts of other coordinators
 
     private static SetSketch others(SetSketch set) {
         Attempt own = set.record.attempt().orElseThrow();
