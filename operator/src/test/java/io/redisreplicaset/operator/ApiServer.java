@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Lends the tests of a run one [LoneApiServer], started for the first that wants it and ended after the last. Each
-/// class keeps to namespaces of its own. Where none can be started, the class is skipped.
+/// A JUnit extension that shares one [LoneApiServer] among the tests of a run. The server starts on first use and stops
+/// after the last test. Each test class uses its own namespaces, and is skipped if no server can be started.
 public final class ApiServer implements BeforeAllCallback {
     private @Nullable KubernetesClient client;
 

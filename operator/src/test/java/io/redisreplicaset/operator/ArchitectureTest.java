@@ -19,11 +19,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/// The arrows between packages, as a build rule.
+/// Enforces the allowed dependencies between packages.
 final class ArchitectureTest {
     private static final String ROOT = "io.redisreplicaset.operator";
 
-    /// Package -> siblings that it may import. To move an arrow, change this table and say why in the commit.
+    /// Package -> siblings that it may import. To change a dependency, edit this table and say why in the commit.
     private static final Map<String, Set<String>> MAY_IMPORT = Map.ofEntries(
             Map.entry("api", Set.of()),
             Map.entry("topology", Set.of("api")),
@@ -164,15 +164,13 @@ final class ArchitectureTest {
         }
     }
 
-    /// The contract between the modules is a page, not a jar: an operator must be able to drive nodes of another
-    /// release.
+    /// The modules share a documented protocol and no code, because the operator must manage nodes of other releases.
     @Test
     void the_operator_knows_no_class_of_the_data_node() {
         noClasses().should().dependOnClassesThat().resideInAPackage(NODE + "..").check(OURS);
     }
 
-    /// Tests may ask the node two things: how it reads its command line, and, in the simulation, how its half of the
-    /// protocol decides.
+    /// Operator tests may use only the data node's config parser and, in the simulation, its protocol state machine.
     @Test
     void of_the_tests_only_the_simulation_knows_the_nodes_machine_and_nothing_else_of_it() {
         noClasses()
@@ -190,7 +188,7 @@ final class ArchitectureTest {
                 .check(OURS_WITH_TESTS);
     }
 
-    /// So the operator's own process never loads it.
+    /// Ensures that the operator process never loads the AWS SDK.
     @Test
     void only_transfers_know_the_library_of_s3() {
         noClasses()

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
-/// What the Secret `<set>-connection` tells an application.
+/// The contents of the Secret `<set>-connection`, as an application reads them.
 public record Binding(Map<String, String> files) {
     @SuppressWarnings("deprecation") // SslOptions reads a trust store from a file only
     public DefaultJedisClientConfig.Builder login() {
@@ -22,7 +22,7 @@ public record Binding(Map<String, String> files) {
         if (!files.getOrDefault("uri", "").startsWith("rediss:")) {
             return login;
         }
-        // This machine does not resolve the name, and the certificate is held against it all the same.
+        // The host name does not resolve on the test machine, but the certificate is still verified against it.
         SSLParameters named = new SSLParameters();
         named.setServerNames(List.of(new SNIHostName(files.get("host"))));
         named.setEndpointIdentificationAlgorithm("HTTPS");

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/// A file of the repository that is made from the code. It is committed, so that people and clusters can read it, and a
-/// test says when it is behind.
+/// A file generated from the code. It is committed so that users and clusters can read it, and a test fails when it is
+/// out of date.
 @NullMarked
 public record CommittedFile(String pathFromRoot) {
     private static final String REGENERATE = "rrs.regenerate";
 
-    /// The folder that holds both modules.
+    /// Returns the root directory of the repository.
     public static Path repository() {
         Path directory = Path.of("").toAbsolutePath();
         while (!Files.isDirectory(directory.resolve(".mvn"))) {
@@ -26,7 +26,7 @@ public record CommittedFile(String pathFromRoot) {
         return directory;
     }
 
-    /// The run was started with `-Drrs.regenerate`.
+    /// Whether the run was started with `-Drrs.regenerate`.
     public static boolean isRegenerating() {
         return System.getProperty(REGENERATE) != null;
     }
@@ -43,9 +43,9 @@ public record CommittedFile(String pathFromRoot) {
         }
     }
 
-    /// Fails if the file is not `wanted`, or writes it where the run was started with `-Drrs.regenerate`.
+    /// Asserts that the file's content equals `wanted`. With `-Drrs.regenerate`, writes the file instead.
     ///
-    /// @param test the class that calls, for the command in the message
+    /// @param test the calling test class, for the command in the failure message
     public void mustBe(String wanted, Class<?> test) {
         if (isRegenerating()) {
             try {

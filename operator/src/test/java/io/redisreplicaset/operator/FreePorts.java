@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.util.Random;
 import org.jspecify.annotations.NullMarked;
 
-/// Ports of the loopback address that nobody has at the moment, below those that outgoing connections take.
+/// Finds currently unused loopback ports below the ephemeral port range.
 @NullMarked
 public final class FreePorts {
     private static final int PORTS = 12_000 / TestFork.MAX_FORKS;
@@ -17,7 +17,7 @@ public final class FreePorts {
 
     private FreePorts() {}
 
-    /// The first of `count` ports in a row.
+    /// Returns the first of `count` consecutive free ports.
     public static int inARow(int count) {
         for (int attempt = 0; attempt < TRIES; attempt++) {
             int first = LOWEST + RANDOM.nextInt(PORTS - count);

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/// A real API server and its etcd on loopback, with no kubelet and no controllers behind them: enough to learn what it
-/// takes and what it refuses. Ends with the test.
+/// A real kube-apiserver and etcd on loopback, without a kubelet or controllers. That is enough to test which requests
+/// it accepts and rejects. Both stop when the tests end.
 public final class LoneApiServer implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofSeconds(90);
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(10);
@@ -80,7 +80,8 @@ public final class LoneApiServer implements AutoCloseable {
                 .build();
     }
 
-    /// Starts one, or says why there is none. The variable `RRS_API_SERVER` names another release's kube-apiserver.
+    /// Starts a server, or prints why it cannot and returns empty. The environment variable `RRS_API_SERVER`
+    /// selects the kube-apiserver of another release.
     public static Optional<LoneApiServer> start() throws IOException {
         Optional<Path> etcd = onPath("etcd");
         Path apiServer = Optional.ofNullable(System.getenv("RRS_API_SERVER"))
@@ -140,7 +141,7 @@ public final class LoneApiServer implements AutoCloseable {
         }
     }
 
-    /// And waits until it is gone: its folder is removed next.
+    /// Kills the process and waits for its exit, because its directory is deleted next.
     private static void end(Process process) {
         process.destroyForcibly().onExit().join();
     }
@@ -152,7 +153,7 @@ public final class LoneApiServer implements AutoCloseable {
                 .start());
     }
 
-    /// One of those that are built together with the API server.
+    /// Returns the path of a binary that is built together with kube-apiserver.
     public static Path program(String name) {
         return clusterHome().resolve("bin").resolve(name);
     }

@@ -22,16 +22,16 @@ public record Minio(Process process, String endpoint, Path folder) implements Au
     public static final Map<String, String> KEYS =
             Map.of("AWS_ACCESS_KEY_ID", "tester", "AWS_SECRET_ACCESS_KEY", "the-secret-key");
 
-    /// Skips the test where there is none.
+    /// Starts MinIO, or skips the test if it is not installed.
     ///
-    /// @param folder holds `certs/public.crt` and `certs/private.key` for one that speaks TLS
+    /// @param folder the working directory; `certs/public.crt` and `certs/private.key` in it enable TLS
     public static Minio start(Path folder) throws IOException {
         Assumptions.assumeTrue(
                 Pattern.compile(":")
                         .splitAsStream(System.getenv("PATH"))
                         .anyMatch(each -> Files.isExecutable(Path.of(each, "minio"))),
                 "backups to S3: no minio on the PATH; with micromamba, make test-all installs conda-forge's minio-server");
-        // A folder there is a bucket.
+        // MinIO treats each subdirectory of its data directory as a bucket.
         Files.createDirectories(folder.resolve("data").resolve(BUCKET));
         int port = FreePorts.inARow(1);
         ProcessBuilder command = new ProcessBuilder(

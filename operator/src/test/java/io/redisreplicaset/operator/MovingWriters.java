@@ -15,20 +15,20 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 
-/// Applications during a cut-over. Each appends rising numbers to a list of its own at the source, and goes to the set
-/// when the source refuses one. So the lists show what was lost, and what was applied twice.
+/// Simulates applications during a cut-over. Each writer appends increasing numbers to its own list on the source, and
+/// switches to the set when the source rejects a write. The lists expose lost and duplicated writes.
 @NullMarked
 public final class MovingWriters implements AutoCloseable {
     private static final int WRITERS = 4;
     private static final long PAUSE_NANOS = 200_000;
 
-    /// Not the first one: a stream that is resumed must go on in the database that it was in.
+    /// Not database 0, to check that a resumed replication stream keeps its selected database.
     private static final String DATABASE = "3";
 
     private final List<Writer> writers = new ArrayList<>();
     private volatile boolean ends;
 
-    /// Opens a connection that is logged in.
+    /// Opens an authenticated connection.
     public interface Door {
         NodeConnection open() throws IOException;
     }
@@ -84,7 +84,8 @@ public final class MovingWriters implements AutoCloseable {
         return writers.stream().mapToLong(writer -> writer.accepted.get()).sum();
     }
 
-    /// Waits until all write to the set, ends them, and checks that the set holds each accepted write once.
+    /// Waits until all writers use the set, stops them, and checks that the set holds each accepted write exactly
+    /// once.
     ///
     /// @return the longest time from a writer's last OK at the source to its first at the set
     public Duration verify(Door set) throws IOException {

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// A data node as the build made it, in a process of its own.
+/// A data node process, started from the build's distribution.
 @NullMarked
 public final class RealNode {
     public static final Path PROGRAM = CommittedFile.repository().resolve("datanode/target/dist/bin/rrs-node");
 
-    /// What it lets itself be steered by.
+    /// The password with which the coordinator authenticates to the node.
     public static final String SET_PASSWORD = "between-nodes";
 
     private final Process process;
@@ -29,7 +29,7 @@ public final class RealNode {
         this.port = port;
     }
 
-    /// Starts it without waiting for it.
+    /// Starts a node without waiting until it accepts connections.
     public static RealNode start(Path directory, int port, String setId, String name, String... more)
             throws IOException {
         Path password = Files.writeString(directory.resolve("password"), SET_PASSWORD);
@@ -88,7 +88,7 @@ public final class RealNode {
         signal.to(process.pid());
     }
 
-    /// At once, and until it is gone.
+    /// Sends SIGKILL and waits until the process has exited.
     public void kill() {
         process.destroyForcibly().onExit().join();
     }

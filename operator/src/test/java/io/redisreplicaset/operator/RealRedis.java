@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
-/// A redis-server of this machine, as the source of a set.
+/// A local redis-server process, used as the external source that a set replicates from.
 @NullMarked
 public final class RealRedis implements AutoCloseable {
     private final Path config;
     private final int port;
     private Process process;
 
-    /// @param lines of its configuration, beside those for the port and the folder
+    /// @param lines configuration lines in addition to the port and directory settings
     public RealRedis(Path directory, int port, String... lines) throws IOException {
         Files.createDirectories(directory);
         this.port = port;
@@ -48,7 +48,7 @@ public final class RealRedis implements AutoCloseable {
         return NodeTalk.ask(port, words);
     }
 
-    /// It comes back with what it has saved, which is nothing unless it was told to.
+    /// Kills and restarts the server. It comes back empty unless the test made it save.
     public void killAndStart() throws IOException {
         kill();
         process = start();

@@ -13,19 +13,19 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
-/// What one release said, and left in clusters and on disks. `make release` writes it, by `-Drrs.record=VERSION`, and
-/// from then on it stays as it is: where a test of it fails, the code has broken an upgrade. That of a snapshot stands
-/// in until the first release, and may be made anew.
+/// The recorded output of one release, and the state it left in clusters and on disks. `make release` writes it with
+/// `-Drrs.record=VERSION`. It never changes afterwards, so a failing test means that the code has broken upgrades.
+/// Until the first release, the recording of a SNAPSHOT version is used and may be regenerated.
 @NullMarked
 public record Recording(Path folder) {
     private static final Path ALL = new CommittedFile("operator/src/test/resources/releases").path();
 
-    /// Present in the run that records.
+    /// Returns the recording being written, or empty without `-Drrs.record`.
     public static Optional<Recording> inTheMaking() {
         return Optional.ofNullable(System.getProperty("rrs.record")).map(name -> new Recording(ALL.resolve(name)));
     }
 
-    /// A test for each release; none in the run that records.
+    /// Returns one test per recorded release, or none with `-Drrs.record`.
     public static Stream<DynamicTest> each(ThrowingConsumer<Recording> test) throws IOException {
         if (inTheMaking().isPresent()) {
             return Stream.empty();
@@ -37,7 +37,7 @@ public record Recording(Path folder) {
         }
     }
 
-    /// Writes a file of lines in the run that records.
+    /// Writes `lines` to a file of the new recording. Does nothing without `-Drrs.record`.
     public static void offer(String file, List<String> lines) throws IOException {
         Optional<Recording> recording = inTheMaking();
         if (recording.isPresent()) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.NullMarked;
 
-/// What the JDK has no call for. Only for processes that the test started itself.
+/// Sends Unix signals, for which the JDK has no API. Use it only on processes that the test started.
 @NullMarked
 public enum UnixSignal {
     INT,
@@ -12,7 +12,7 @@ public enum UnixSignal {
     STOP,
     CONT;
 
-    /// To one process; to a whole group where the number is negative.
+    /// Sends this signal to a process, or to a process group if `pid` is negative.
     public void to(long pid) {
         try {
             int code = new ProcessBuilder("kill", "-s", name(), "--", String.valueOf(pid))

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 
-/// What the kernel says of a socket that was tuned.
+/// Reads the keepalive options of a configured socket back from the kernel.
 final class SocketOptionsTest {
     private static void withKeepalive(long seconds, Consumer<EpollSocketChannelConfig> check) throws IOException {
         assumeTrue(Epoll.isAvailable(), "tcp-keepalive: this system has no epoll");

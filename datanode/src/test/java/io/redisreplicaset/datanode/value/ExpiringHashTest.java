@@ -59,7 +59,7 @@ final class ExpiringHashTest {
             if (kind < (grows ? 45 : 15)) {
                 put(hash, field);
             } else if (kind < 75) {
-                // Many at the same moment, some far ahead of it.
+                // Coarse expiry times, so that many fields expire at the same moment and some much later.
                 long time = random.nextInt(4) == 0 ? HashValue.NO_TTL : now + 10L * random.nextInt(20) + 1;
                 assertThat(hash.time(name, 0, name.length)).as("seed %s", seed).isEqualTo(timeOf(field));
                 if (isSeen(field)) {

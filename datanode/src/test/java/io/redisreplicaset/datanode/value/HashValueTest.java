@@ -33,7 +33,7 @@ final class HashValueTest {
         void change(HashValue hash, boolean grows) {
             String field = random.nextBoolean() ? element() : element(List.copyOf(fields.keySet()));
             if (random.nextInt(100) < (grows ? 70 : 20)) {
-                // The value of a field often has the length of the one before.
+                // A new value often has the same length as the value it replaces.
                 String value = random.nextBoolean() ? "value " + random.nextInt(10) : element();
                 boolean isNew = hash.put(bytes(field), bytes(value));
                 assertThat(isNew).as("seed %s", seed).isEqualTo(fields.put(field, value) == null);

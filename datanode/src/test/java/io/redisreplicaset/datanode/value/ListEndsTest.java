@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What pushing costs, at the head and at the tail.
+/// Tests the memory cost of pushing at the head and at the tail of a list.
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
 final class ListEndsTest {
-    /// An element of 64 bytes takes 67 in a row, of which 122 fill 8 KiB.
+    /// A 64-byte element takes 67 bytes in a listpack, so 122 elements fill 8 KiB.
     private static final byte[] ELEMENT = new byte[64];
 
     private static final int A_ROW = 122;

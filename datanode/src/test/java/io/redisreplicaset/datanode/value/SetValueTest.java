@@ -21,7 +21,7 @@ final class SetValueTest {
     private static final class Trial extends ValueTrial<SetValue> {
         private final Set<String> members = new HashSet<>();
 
-        /// The first members are numbers, so that all forms have their time.
+        /// The number of changes so far. The first members are integers, so that the set passes through every encoding.
         private int changes;
 
         Trial() {

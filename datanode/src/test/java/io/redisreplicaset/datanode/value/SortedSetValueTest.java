@@ -42,7 +42,7 @@ final class SortedSetValueTest {
             };
         }
 
-        /// There is one zero: a row keeps no sign with it.
+        /// Normalizes -0.0 to 0.0, because a listpack does not store the sign of zero.
         private static double plain(double score) {
             return score + 0.0;
         }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// A stream against plain collections of Java, on the memory that refuses changes which nobody has announced.
+/// Compares a stream with plain Java collections. `CheckedMemory` rejects any write that was not declared first.
 final class StreamValueTest {
     /// An entry that a consumer has not acknowledged.
     private record Pending(String consumer, long delivered, long deliveries) {}
@@ -69,7 +69,7 @@ final class StreamValueTest {
         add(id, strings);
     }
 
-    /// An id near one that is there.
+    /// Returns a random id: usually that of an existing entry, otherwise one in the same range.
     private StreamId anyId() {
         StreamId near = entries.ceilingKey(new StreamId(random.nextLong(last.millis() + 2), 0));
         return near == null || random.nextInt(4) == 0 ? new StreamId(random.nextLong(last.millis() + 2), 1) : near;
@@ -294,7 +294,7 @@ final class StreamValueTest {
         requireEntries(new StreamReader(view, root));
     }
 
-    // ------------------------------------------------------------------ what comes from elsewhere
+    // ------------------------------------------------------------------ untrusted input
 
     @Test
     void a_row_that_is_damaged_anywhere_is_refused_or_can_be_read() {

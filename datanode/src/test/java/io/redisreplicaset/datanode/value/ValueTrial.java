@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/// Changes a value at random, and a plain Java collection with it, which the subclass keeps. Meanwhile snapshots begin
-/// and end, pieces move, and values are emptied and made anew. Limits are small, so that a value changes its form
-/// often.
+/// Applies the same random changes to a value and to a model, a plain Java collection in the subclass. Meanwhile
+/// snapshots start and end, defragmentation moves allocations, and values are emptied and recreated. The encoding
+/// limits are small, so that a value often changes its encoding.
 abstract class ValueTrial<V extends CollectionValue> {
     private static final int COMMANDS = 8_000;
 
-    /// A value is given up after so many commands, since it never goes back to a smaller form.
+    /// A value is recreated after this many commands, because it never converts back to a more compact encoding.
     private static final int LIFETIME = 1_000;
 
     final long seed = System.nanoTime();
@@ -28,7 +28,7 @@ abstract class ValueTrial<V extends CollectionValue> {
     private final Set<Encoding> met = EnumSet.noneOf(Encoding.class);
     private final EncodingLimits limits = new EncodingLimits();
 
-    // What a key's record knows of its value.
+    // The value's encoding and root, as the key's record would store them.
     private Encoding encoding = Encoding.RAW;
     private int root;
 
@@ -42,15 +42,15 @@ abstract class ValueTrial<V extends CollectionValue> {
 
     abstract V create(ValueParts parts);
 
-    /// Does the same to the value and to the collection.
+    /// Applies one random change to both the value and the model.
     ///
-    /// @param grows whether more is to be added than removed
+    /// @param grows whether additions should outnumber removals
     abstract void change(V value, boolean grows);
 
-    /// Compares all that the value can be asked.
+    /// Compares the result of every read operation of the value with the model.
     abstract void check(V value);
 
-    /// All elements of the collection, each as [#shown] tells it.
+    /// Returns all elements of the model, in the format of [#shown].
     abstract List<String> expected();
 
     abstract String shown(ElementIterator walk);
@@ -62,7 +62,7 @@ abstract class ValueTrial<V extends CollectionValue> {
         return false;
     }
 
-    /// @return the forms that the value has had
+    /// @return the encodings that the value has had
     final Set<Encoding> run(Memories memories) {
         try (Memory memory = memories.reserve()) {
             ValueParts parts = new ValueParts(memory, new KeyHash(seed, 2), limits);
@@ -115,7 +115,7 @@ abstract class ValueTrial<V extends CollectionValue> {
         parts.memory().endCommand();
     }
 
-    /// As each command does.
+    /// Opens the value from its encoding and root, as every command does.
     private V open(ValueParts parts) {
         return type.cast(CollectionValue.of(parts, encoding, root, (itsEncoding, itsRoot) -> {
             encoding = itsEncoding;
@@ -138,7 +138,7 @@ abstract class ValueTrial<V extends CollectionValue> {
                 memory.endCommand();
                 V value = open(parts);
                 if (value.size() > 20 && random.nextInt(4) == 0) {
-                    change(value, true); // clients go on between two slices
+                    change(value, true); // clients write between two defragmentation slices
                     memory.endCommand();
                 }
             } while (next != 0);
@@ -193,7 +193,7 @@ abstract class ValueTrial<V extends CollectionValue> {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /// Few enough that they are met again.
+    /// Returns a random element, from a range small enough that elements repeat.
     String element() {
         return switch (random.nextInt(12)) {
             case 0 -> "";
@@ -207,7 +207,7 @@ abstract class ValueTrial<V extends CollectionValue> {
         };
     }
 
-    /// Mostly one that is there.
+    /// Returns a random element, usually one of `present`.
     String element(List<String> present) {
         return present.isEmpty() || random.nextInt(4) == 0 ? element() : present.get(random.nextInt(present.size()));
     }

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
-/// Addresses of a node beside the port that it listens on.
+/// Tests a data node's announced address and its Unix socket.
 final class AddressesIT {
-    /// Reserved for documentation. A master only tells of it, and never connects.
+    /// An address reserved for documentation. The master only reports it and never connects to it.
     private static final String ELSEWHERE = "192.0.2.7";
 
     @TempDir

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The append-only file between processes: ours, redis-server and redis-check-aof.
+/// Tests AOF compatibility between a data node, redis-server and redis-check-aof.
 @Tag("smoke")
 final class AppendOnlyIT {
     private static final String[] ALWAYS = {"--appendonly", "yes", "--appendfsync", "always"};
@@ -95,7 +95,7 @@ final class AppendOnlyIT {
             master.killAtOnce();
         }
 
-        // Redis passes over the annotations.
+        // Redis ignores the data node's AOF annotations.
         try (Server redis = Program.REDIS.start(directory, "master", ALWAYS)) {
             redis.awaitInfo("loading", "0");
             assertThat(redis.digest()).isEqualTo(digest);

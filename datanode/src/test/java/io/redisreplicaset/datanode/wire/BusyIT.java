@@ -85,7 +85,7 @@ final class BusyIT {
             awaitPush(watcher, "busy", status -> status.text("busyWith").equals("command"));
             try (Wire late = connect(node, tls, authority.sockets(pair)).send("ECHO", "late");
                     Wire lateOperator = loggedIn(connect(node, tls, authority.sockets(pair)))) {
-                // Whichever thread answered the login, the main thread knows of it.
+                // The main thread sees the authenticated user, whichever thread answered AUTH.
                 assertThat(late.readText()).isEqualTo("late");
                 assertThat(client.readText()).isEqualTo("OK");
                 assertThat(lateOperator.say("ACL", "WHOAMI")).isEqualTo("replicaset");

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What goes along with a connection in a planned switchover, and who stays behind. Three switchovers take each way: to
-/// another node, back and on to a third, back and home.
+/// Tests which connection state a switchover hands over to the new master, and which connections it closes. Three
+/// switchovers cover every route: to a second node, back through the first to a third, and back to the first.
 final class CarriedClientsIT {
     private static final int NODES = 3;
 
@@ -176,7 +176,7 @@ final class CarriedClientsIT {
         Member from = doors.set.node(master);
         try (Wire subscriber = served("PSUBSCRIBE", "news.*")) {
             doors.holdWrites(master, next());
-            // The old master hears of the new one only when it is told to follow.
+            // Without peers, the old master learns of the new master only from FOLLOW.
             from.peers(List.of());
             master = next();
             Member to = doors.set.node(master);
@@ -210,7 +210,7 @@ final class CarriedClientsIT {
         }
     }
 
-    /// Its client would go on trusting its copies, and name it by an id that is another one's at the next master.
+    /// The client would keep trusting its cache, and the REDIRECT id would name another connection on the new master.
     @Test
     void who_hears_of_invalidations_for_another_connection_is_closed() {
         try (Wire listener = served("SUBSCRIBE", "__redis__:invalidate");
@@ -233,7 +233,7 @@ final class CarriedClientsIT {
                 assertThat(transfer.getInputStream().read()).isEqualTo('*');
                 doors.holdWrites(master, next());
                 transfer.getOutputStream().write("+OK\r\n+OK\r\n".getBytes(StandardCharsets.US_ASCII));
-                // Each round trip is a turn of the master: one reads the answer, and one acts on it.
+                // Each PING forces an event-loop iteration: one reads the target's reply, the next acts on it.
                 tell(master, "PING");
                 tell(master, "PING");
 
@@ -272,7 +272,7 @@ final class CarriedClientsIT {
         }
     }
 
-    /// WAIT would count the replicas of a write that none of them has.
+    /// On the new master, WAIT would count replicas for a write that none of them has.
     @Test
     void who_has_a_write_that_the_next_master_lacks_is_closed() {
         try (Wire client = served("PING")) {
@@ -280,7 +280,7 @@ final class CarriedClientsIT {
             Member from = doors.set.node(master);
             replicas.forEach(node -> tell(node, "CLIENT", "PAUSE", "60000", "WRITE"));
             long before = from.number("offset");
-            // No reply waits for the quorum, as none does without `Quorum`.
+            // Skip the reply so that none is held for the quorum, as in a set without `Quorum` durability.
             client.sendText("CLIENT REPLY SKIP\r\nSET k v\r\n");
             await(() -> from.number("offset") > before);
             from.pause(60_000);

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// No client that is carried over takes so much memory that the old master ends.
+/// Connections that are handed over in a switchover must not run the old master out of memory.
 final class CarriedOnSmallPodsIT {
     private static final int SUBSCRIBERS = 16;
 
@@ -66,10 +66,10 @@ final class CarriedOnSmallPodsIT {
             doors.set.awaitSynced(1);
             await(() -> publisher.say("PUBSUB", "NUMSUB", "news").contains(Integer.toString(SUBSCRIBERS)));
 
-            // More than the kernel keeps for a socket.
+            // Publish more than the kernel's socket buffers hold.
             for (int i = 0; i < 5000; i++) {
                 publisher.say("PUBLISH", "news", "x".repeat(900));
-                // So each message comes in a read of its own.
+                // The round trip makes the old master receive each message in a separate read.
                 between.say("PING");
             }
 

@@ -40,9 +40,9 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.csc.DefaultCache;
 
-/// The libraries that people use, unchanged, in both protocol versions.
+/// Tests unmodified Jedis and Lettuce against a data node, in RESP2 and RESP3.
 final class ClientLibrariesIT {
-    /// What a library grants by default, 2 s, may be too little for a node that has only just started.
+    /// The default client timeout of 2 s can be too short for a node that has just started.
     private static final int PATIENCE_MILLIS = 30_000;
 
     @TempDir
@@ -156,7 +156,7 @@ final class ClientLibrariesIT {
         }
     }
 
-    /// Jedis asks for a newer server by its version, though the commands that it needs are those of Redis 6.
+    /// Skips Jedis's check for a newer server version. Its cache needs only Redis 6 commands.
     private static final class CacheForAnyVersion extends DefaultCache {
         CacheForAnyVersion() {
             super(1_000);

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Commands drawn at random, with arguments at and over every edge, to a real server and to ours: each reply must be
-/// the same, and so must the data in the end. What is told by the clock is asked for in absolute terms.
+/// Sends random commands with boundary and out-of-range arguments to Redis and to a data node. Every reply and the
+/// final data must match. Expiry times are absolute, so that replies do not depend on the clock.
 final class CommandsLikeRedisIT {
     private static final int COMMANDS = 15_000;
     private static final int BATCH = 250;
@@ -72,11 +72,11 @@ final class CommandsLikeRedisIT {
         "1.0",
         ""
     };
-    /// Redis adds in binary and this node in decimal: they agree where the sum is short.
+    /// Redis adds floats in binary and the data node in decimal, so they agree only on sums with few digits.
     private static final String[] FRACTIONS = {
         "0", "1.5", "-2.25", "0.125", "1e3", "-3.0e2", "100", "inf", "-inf", "nan", "x", "", " 1", "1 ", "+5"
     };
-    /// Far enough away, or long ago.
+    /// Expiry times. The valid ones are far in the future or in the past.
     private static final String[] TIMES = {
         "4102444800",
         "4102444800000",
@@ -188,7 +188,7 @@ final class CommandsLikeRedisIT {
                 Server node = Program.NODE.start(directory, "node");
                 Wire toRedis = redis.wire();
                 Wire toNode = node.wire()) {
-            // Its fields differ by name, version and id.
+            // The HELLO replies are not compared: server name, version and client id differ.
             toRedis.call("HELLO", Integer.toString(protocol));
             toNode.call("HELLO", Integer.toString(protocol));
             for (int done = 0; done < COMMANDS; done += BATCH) {

@@ -8,14 +8,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Where a member puts the copy that its master sends, and what becomes of its own data meanwhile. Where that fills
-/// more than half of `maxmemory` there is no room for both.
+/// Tests where a replica stores an incoming full sync, and what happens to its old data meanwhile. If the old data uses
+/// more than half of `maxmemory`, both do not fit in memory.
 final class CopyPlaceIT {
 
     @TempDir
     Path directory = Path.of("");
 
-    /// A master with 60 MB of values, and a replica that has room for 80.
+    /// Starts a master with 60 MB of values and a replica with a `maxmemory` of 80 MB.
     private MemberSet withFullReplica() throws IOException {
         MemberSet set = MemberSet.start(directory, 1, "--enable-debug-command", "yes");
         set.elect(1, 0);
@@ -27,7 +27,7 @@ final class CopyPlaceIT {
         return set;
     }
 
-    /// In steps, because a member replicates each POPULATE as one transaction.
+    /// Populates in batches, because a set member replicates each DEBUG POPULATE as one transaction.
     private static void populate(Member master, int keys, int valueBytes) {
         master.await("writesOpen", "1");
         try (Wire client = master.client()) {
@@ -38,7 +38,7 @@ final class CopyPlaceIT {
         }
     }
 
-    /// From here on no replica can go on from where it is.
+    /// Changes the replication ID and disconnects the replicas, so that no partial sync is possible.
     private static void forceFullSync(Member master) {
         try (Wire client = master.client()) {
             client.say("DEBUG", "CHANGE-REPL-ID");
@@ -84,13 +84,13 @@ final class CopyPlaceIT {
             set.node(1).await("empty", "1");
             Status replica = set.node(1).status();
             assertThat(replica.text("historyEpoch")).isEqualTo("0");
-            // Nobody is shown an empty set of data, nor is one saved over what may be on disk.
+            // The node must neither serve the empty data set nor save it over an existing snapshot.
             assertThat(replica.text("loading")).isEqualTo("1");
             try (Wire client = set.node(1).client()) {
                 assertThat(client.say("GET", "key:1")).startsWith("-LOADING");
                 assertThat(client.say("SAVE")).startsWith("-LOADING");
             }
-            // It can be elected all the same, if nobody has more.
+            // The empty node can still be elected if no other node has more data.
             set.node(1).fence(2, MemberSet.COORDINATOR);
             set.node(1).promote(2, MemberSet.COORDINATOR, 1, List.of(set.node(1).nodeId()));
             try (Wire client = set.node(1).client()) {

@@ -8,8 +8,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/// An application that increments a counter of its own, again and again. Each reply must be the number behind the last:
-/// so a write that is lost, doubled or out of order shows at once.
+/// A client that increments its own counter in a loop. Each reply must be the previous reply plus one, which exposes
+/// any lost, duplicated or reordered write.
 final class Counting {
     private final Queue<String> miscounts = new ConcurrentLinkedQueue<>();
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
@@ -19,7 +19,7 @@ final class Counting {
     private volatile long count;
     private volatile long longestGapNanos;
 
-    /// @param increments does one or more, and returns their replies
+    /// @param increments sends one or more increments and returns their replies
     Counting(String name, Callable<long[]> increments) {
         this.name = name;
         thread = Thread.ofPlatform().daemon().start(() -> run(increments));
@@ -42,18 +42,18 @@ final class Counting {
             } catch (Exception failed) {
                 errors.add(failed.toString());
             }
-            // Leaves the processors to the nodes.
+            // Leave CPU time for the data nodes.
             LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
     }
 
-    /// Waits until it has been answered some more times.
+    /// Waits until the counter has advanced by more than 20, or more than 20 errors have occurred.
     void awaitProgress() {
         long before = count;
         SentinelClients.await(() -> count > before + 20 || errors.size() > 20);
     }
 
-    /// @param maxErrors how many it may have seen
+    /// @param maxErrors the number of client errors to tolerate
     void stop(int maxErrors) throws InterruptedException {
         isOver = true;
         thread.join();

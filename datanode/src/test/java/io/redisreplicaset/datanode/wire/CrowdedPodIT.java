@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node with the heap of a pod of 256 MiB, and clients that take as much of it as they are let.
+/// Tests a node with the heap of a 256 MiB pod against clients that use as much of the heap as its limits allow.
 final class CrowdedPodIT {
     @TempDir
     Path directory = Path.of("");
@@ -45,11 +45,11 @@ final class CrowdedPodIT {
         }
     }
 
-    /// Takes all of the heap that requests which wait may have.
+    /// Exhausts the heap budget for pending requests and returns the client that holds it.
     private Wire crowd(NodeProcess node) {
         Wire holder = connect(node);
         for (int i = 0; holder.say("WATCH", i + "x".repeat(100_000)).equals("OK"); i++) {
-            // until there is no room
+            // Repeat until the budget is exhausted.
         }
         return holder;
     }
@@ -75,7 +75,7 @@ final class CrowdedPodIT {
             connect(node, 250, client -> {
                 client.send("CLIENT", "REPLY", "OFF").send(watch).send(subscribe);
                 for (client.send("RESET"); !client.readText().equals("RESET"); ) {
-                    // Subscriptions are confirmed all the same.
+                    // Skip the subscription confirmations, which are sent despite CLIENT REPLY OFF.
                 }
             });
 
@@ -88,7 +88,7 @@ final class CrowdedPodIT {
         }
     }
 
-    /// Each as long as a request may bring, and of letters that are hardly packed.
+    /// Adds poorly compressible elements, each about as long as the request size limit allows.
     private static void addLongElements(Wire client) {
         String element = new Random(1)
                 .ints(6_000_000, '!', '~')

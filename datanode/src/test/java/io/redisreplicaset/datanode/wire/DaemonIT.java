@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `daemonize yes`.
+/// Tests `daemonize yes`.
 final class DaemonIT {
     @Test
     void the_command_returns_when_the_node_listens_or_tells_why_it_does_not(@TempDir Path directory)

@@ -10,7 +10,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import redis.clients.jedis.Jedis;
 
-/// A set whose nodes each have a port that means "the master".
+/// A set in which every node listens on a `replicaset-master-port`, which routes clients to the master.
 final class Doors implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -49,14 +49,14 @@ final class Doors implements AutoCloseable {
         }
     }
 
-    /// Until each node has heard all others, and could take writes as their master.
+    /// Waits until every node has received heartbeats from all others, so that it could accept writes as master.
     void awaitHeartbeats() {
         SentinelClients.await(() -> set.all().stream()
                 .flatMap(each -> each.status().rows("peers").stream())
                 .allMatch(peer -> peer.get(3).equals("1")));
     }
 
-    /// The first steps of a planned switchover: writes are held, and the target has all that were not.
+    /// Runs the first steps of a switchover: pauses writes and waits until the target has caught up.
     void holdWrites(int master, int target) {
         set.node(master).pause(60_000);
         Awaitility.await("the target has what the master has")

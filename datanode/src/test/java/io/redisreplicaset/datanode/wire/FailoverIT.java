@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A master of no set and its replica change places, with a real server on either side.
+/// Tests the FAILOVER command between a standalone master and its replica, with Redis on either side.
 @Tag("smoke")
 final class FailoverIT {
     private static final String STATE = "master_failover_state";
@@ -35,7 +35,7 @@ final class FailoverIT {
         }
     }
 
-    /// Redis is the master once, so each of these replies is also its own.
+    /// Redis is the master in one pairing, which proves that the expected replies match those of Redis.
     @ParameterizedTest
     @EnumSource(names = {"NODE_OF_REDIS", "REDIS_OF_NODE"})
     void the_replica_takes_over_with_every_acknowledged_write(Pairing pairing) throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Promises and what they cost: FENCE, PROMOTE, FOLLOW, and the refusals of each.
+/// Tests epoch promises: the effects of REPLICASET FENCE, PROMOTE and FOLLOW, and when each is rejected.
 @Tag("smoke")
 final class FencingIT {
     private static final String COORDINATOR = MemberSet.COORDINATOR;
@@ -46,7 +46,7 @@ final class FencingIT {
                     .isEqualTo("-STALEEPOCH promised 7 to operator-1");
             assertThat(node.command("FENCE", MemberSet.SET_ID, "7", "operator-2"))
                     .isEqualTo("-STALEEPOCH promised 7 to operator-1");
-            // What the earlier process promised does not allow this one to be promoted.
+            // A promise made before the restart does not allow the new process to be promoted.
             assertThat(node.command("PROMOTE", MemberSet.SET_ID, "7", COORDINATOR, "1", nodeId))
                     .startsWith("-NOPROMISE ");
             node.fence(8, COORDINATOR);
@@ -76,7 +76,7 @@ final class FencingIT {
             node.promote(3, COORDINATOR, 1, List.of(node.nodeId()));
             assertThat(node.command("FOLLOW", MemberSet.SET_ID, "3", "127.0.0.1", "1"))
                     .isEqualTo("-ERR This node is the master of epoch 3; FOLLOW requires a later epoch");
-            // Repeating it on the master that it made is harmless.
+            // Repeating PROMOTE on the promoted master is harmless.
             node.promote(3, COORDINATOR, 1, List.of(node.nodeId()));
         }
     }
@@ -121,7 +121,7 @@ final class FencingIT {
 
     private record Answer(String text, long atNanos) {}
 
-    /// What is said to a client, and when: a thread for each, so that none is read late because another one is.
+    /// Reads a client's reply and its arrival time on a separate thread, so that one client cannot delay another.
     private static CompletableFuture<Answer> answerOf(Wire client) {
         return CompletableFuture.supplyAsync(
                 () -> new Answer(client.readText(), System.nanoTime()), Thread::startVirtualThread);
@@ -142,7 +142,7 @@ final class FencingIT {
                 long began = System.nanoTime();
                 set.node(0).fence(2, COORDINATOR);
                 var written = answerOf(writer.send("SET", "key", "other"));
-                // Nobody knows yet whether this history goes on: a read could be stale.
+                // Reads are held too: the outcome of the election is unknown, so they could be stale.
                 var read = answerOf(reader.send("GET", "key"));
                 var executed = answerOf(transaction.send("EXEC"));
                 assertThat(set.node(0).status("writesOpen")).isEqualTo("0");
@@ -181,7 +181,7 @@ final class FencingIT {
 
     @Test
     void a_fenced_replica_takes_and_acks_nothing_more_of_the_old_master() throws IOException {
-        // Heartbeats are far apart here, or the master would hear of the promise and close.
+        // Use a long heartbeat interval, or the master would learn of the promise and fence itself.
         try (MemberSet set = MemberSet.start(
                 directory, 3, "--replicaset-detection-timeout", "600000", "--replicaset-isolation", "keep-writing")) {
             set.elect(1, 0);
@@ -189,7 +189,7 @@ final class FencingIT {
             long offset = set.node(2).fence(2, COORDINATOR).number("offset");
             try (Wire client = set.node(0).client()) {
                 client.say("SET", "key", "value");
-                // The one that is not fenced counts as soon as it has said so.
+                // WAIT counts the unfenced replica as soon as it acknowledges.
                 assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
                 assertThat(client.say("WAIT", "2", "300")).isEqualTo("1");
             }
@@ -203,7 +203,7 @@ final class FencingIT {
         try (MemberSet set = MemberSet.start(directory, 3)) {
             set.elect(1, 0);
             set.awaitSynced(0);
-            // The coordinator reaches everybody but the master.
+            // The coordinator reaches every node except the master.
             set.node(1).fence(2, COORDINATOR);
             set.node(2).fence(2, COORDINATOR);
             set.node(0).await("role", "fenced");
@@ -234,7 +234,7 @@ final class FencingIT {
             }
             set.node(2).process().killAtOnce();
             set.node(2).startAgain();
-            // It had saved nothing, and can't prove what it acked, until it stands where the master is.
+            // The killed replica saved nothing, so it is not intact until it has caught up with the master.
             set.introduce();
             set.node(2).await("synced", "1");
             set.node(2).await("intact", "1");
@@ -251,7 +251,7 @@ final class FencingIT {
                 client.send("SHUTDOWN", "NOSAVE");
                 Awaitility.await().until(() -> master.status("shuttingDown").equals("1"));
 
-                // Without this promise the coordinator can't go on, and takes the master for dead.
+                // Without this promise the coordinator cannot proceed and considers the master dead.
                 assertThat(master.fence(2, "operator-1").text("promisedEpoch")).isEqualTo("2");
             }
         }

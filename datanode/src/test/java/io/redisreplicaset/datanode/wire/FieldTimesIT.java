@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Fields that expire, on their way to a replica and over a restart.
+/// Tests that hash field TTLs survive replication and a restart.
 final class FieldTimesIT {
     private static final String[] TIMES = {"HPEXPIRETIME", "h", "FIELDS", "3", "a", "b", "c"};
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A set from nothing: the first master, its replicas, and a change of masters.
+/// Tests bootstrapping a set: the first master, its replicas, and a change of master.
 @Tag("smoke")
 final class FirstMasterIT {
     @TempDir

@@ -162,7 +162,7 @@ final class FullDiskIT {
                     .process()
                     .awaitLog("Exit anyway: the data could not be saved: the disk has not answered for 10 s");
             set.node(2).process().awaitLog("Redis is now ready to exit");
-            // No process ends while the kernel itself waits for the disk in its name, not even one that is killed.
+            // A process that is blocked on disk I/O in the kernel cannot exit, even if it is killed.
             disks.get(2).thaw();
             assertThat(set.node(2).process().exitCode()).isEqualTo(1);
         }
@@ -212,7 +212,7 @@ final class FullDiskIT {
                     .until(() -> Files.exists(log) && Files.readString(log).contains("Ready to accept"));
             try (Wire client = new Wire(node.port())) {
                 disk.fill();
-                // Enough for the last block of the log as well.
+                // Log enough to also fill the last allocated block of the log file.
                 for (int i = 0; i < 100; i++) {
                     assertThat(client.say("CONFIG", "REWRITE")).startsWith("-ERR");
                     client.say("DEBUG", "RELOAD");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/// A whole copy, in each way in which it can be sent and taken, with a real server on either side.
+/// Tests full sync in every disk-based and diskless mode, with Redis on either side.
 final class FullSyncIT {
     @TempDir
     Path directory = Path.of("");
@@ -37,7 +37,7 @@ final class FullSyncIT {
             traffic.run(master, 3000);
             Traffic.random().run(replica, 500);
             replica.follow(master);
-            // Writes go on while the copy is made and taken.
+            // Writes continue during the full sync.
             traffic.run(master, 3000);
             replica.awaitSyncedWith(master);
             traffic.run(master, 1000);
@@ -51,7 +51,7 @@ final class FullSyncIT {
     @ParameterizedTest
     @EnumSource
     void replicas_that_come_together_share_one_snapshot(Pairing pairing) throws IOException {
-        // It waits for the third, however long that takes.
+        // The long delay makes the master wait for the third replica.
         try (Server master = pairing.master.start(
                         directory,
                         "master",
@@ -72,7 +72,7 @@ final class FullSyncIT {
                 replica.awaitSyncedWith(master);
                 assertThat(replica.digest()).isEqualTo(master.digest());
             }
-            // A real server notices the end of its child when it gets round to it.
+            // Redis notices the exit of its child process only after a delay.
             master.awaitLog("3 replicas still up");
         }
     }
@@ -92,7 +92,7 @@ final class FullSyncIT {
         }
     }
 
-    /// Mixed and three deep: each link is of another kind, and all hold the same at the same offset.
+    /// Each of the three links pairs Redis and data nodes differently. All must reach the same offset and data.
     @Test
     void a_chain_carries_one_history() throws IOException {
         try (Server redis = Program.REDIS.start(directory, "redis");
@@ -133,7 +133,7 @@ final class FullSyncIT {
         }
     }
 
-    /// A relay is in the middle of writing a copy for its own replica when its data becomes another's.
+    /// An intermediate replica is sending a full sync downstream when a full sync from a new master replaces its data.
     @ParameterizedTest
     @ValueSource(strings = {"yes", "no"})
     void a_copy_of_data_that_is_gone_goes_to_nobody(String diskless) throws IOException {
@@ -154,7 +154,7 @@ final class FullSyncIT {
                                 : "Starting a disk-based full sync");
                 relay.follow(second);
                 relay.awaitSyncedWith(second);
-                // Its replica has come back by now, and waits.
+                // The downstream replica has reconnected by now and is waiting.
                 last.awaitInfo("master_link_status", "down");
                 client.configSet("rdb-key-save-delay", "0");
             }

@@ -20,19 +20,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/// Upstreams that say what no upstream should: the replica says so once a try, keeps its data, and tries again.
+/// Tests upstreams that violate the replication protocol. The replica must log one error per attempt, keep its data and
+/// retry.
 final class HostileUpstreamIT {
     private static final String ID = "0123456789".repeat(4);
 
     @TempDir
     Path directory = Path.of("");
 
-    /// What an upstream does with each connection.
+    /// The fake upstream's behavior on each connection.
     private interface Script {
         void play(Socket socket, OutputStream out) throws IOException;
     }
 
-    /// Something that listens, and plays a script to each who connects.
+    /// A fake upstream that runs a script on each accepted connection.
     private static final class Impostor implements AutoCloseable {
         private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         final AtomicInteger visits = new AtomicInteger();
@@ -45,7 +46,7 @@ final class HostileUpstreamIT {
                         socket.setSoTimeout(5000);
                         script.play(socket, socket.getOutputStream());
                     } catch (IOException over) {
-                        // The replica has gone, or the test is over.
+                        // The replica has disconnected, or the test has ended.
                     }
                 }
             });
@@ -73,7 +74,7 @@ final class HostileUpstreamIT {
         return requests;
     }
 
-    /// Reads requests without looking at them.
+    /// Counts requests without inspecting them.
     private static final class RequestCounter {
         private final Socket socket;
         private final ReplyParser parser = new ReplyParser(1024 * 1024);
@@ -102,9 +103,9 @@ final class HostileUpstreamIT {
             }
         }
 
-        /// A replica that is busy sends empty lines, which are no requests.
+        /// Removes the keepalive newlines that a busy replica sends, because they are not requests.
         ///
-        /// @return how many bytes are left, at the beginning of the buffer
+        /// @return the number of remaining bytes, at the start of the buffer
         private int withoutSignsOfLife(byte[] buffer, int count) {
             int kept = 0;
             for (int i = 0; i < count; i++) {
@@ -122,7 +123,7 @@ final class HostileUpstreamIT {
         out.flush();
     }
 
-    /// A node with a key follows the impostor; it complains as it should, still has its key, and comes again.
+    /// Asserts that a replica of the fake upstream logs the given error, keeps its own key and reconnects.
     private void refuses(String complaint, Script script) throws IOException {
         try (Impostor impostor = new Impostor(script);
                 Server node = Program.NODE.start(directory, "node");
@@ -131,7 +132,7 @@ final class HostileUpstreamIT {
             client.replicaof("127.0.0.1", impostor.port());
             node.awaitLog(complaint);
             Awaitility.await("it tries again").atMost(Server.PATIENCE).until(() -> impostor.visits.get() >= 3);
-            // One line a visit: no more than what somebody can read.
+            // At most one line per connection attempt, so that the log stays readable.
             long lines =
                     node.log().lines().filter(line -> line.contains(complaint)).count();
             assertThat(lines).isBetween(1L, (long) impostor.visits.get());
@@ -209,7 +210,7 @@ final class HostileUpstreamIT {
                         handshake(socket, out, "-NOMASTERLINK not now\r\n");
                         return;
                     }
-                    // It acks the snapshot; then comes the stream.
+                    // Wait for the replica to acknowledge the snapshot, then send the replication stream.
                     handshake(socket, out, snapshot).await(1);
                     say(out, stream);
                 });
@@ -276,7 +277,7 @@ final class HostileUpstreamIT {
     @CsvSource({"appendonly, yes, false", "appendonly, yes, true", "save, 3600 1, false", "save, 3600 1, true"})
     void a_failed_copy_leaves_the_files_alone_unless_the_node_is_promoted(
             String directive, String value, boolean isPromoted) throws IOException {
-        // The copy passes the first check, and fails when the old data are gone: it has one key twice.
+        // This RDB has a duplicate key: it passes the first check and fails after the old data has been flushed.
         String copy = "REDIS0009\376\0" + "\0\1k\1v".repeat(2) + "\377" + "\0".repeat(8);
         Script script =
                 (socket, out) -> handshake(socket, out, "+FULLRESYNC " + ID + " 0\r\n$" + copy.length() + "\r\n" + copy)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients can't tell which thread reads their sockets.
+/// Tests that `io-threads` does not change the behavior that clients see.
 final class IoThreadsIT {
     private static final String ENDLESS = "EVAL \"while true do end\" 0\r\n";
 

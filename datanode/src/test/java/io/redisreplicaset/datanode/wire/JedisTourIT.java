@@ -50,15 +50,15 @@ import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.params.ZParams;
 import redis.clients.jedis.resps.Tuple;
 
-/// What applications do with Jedis, in both protocol versions: each data type, and each other thing that it has methods
-/// for. How it connects is in [ClientLibrariesIT].
+/// Tests typical Jedis usage in RESP2 and RESP3: every data type and every other feature of its API.
+/// [ClientLibrariesIT] covers connection setup.
 @ParameterizedClass
 @EnumSource(
         value = RedisProtocol.class,
         names = {"RESP2", "RESP3"})
 @Tag("smoke")
 final class JedisTourIT {
-    /// For a node that has only just started, on a machine that has other work.
+    /// Long enough for a node that has just started on a busy machine.
     private static final int PATIENCE_MILLIS = 30_000;
 
     private static Server node;
@@ -222,7 +222,7 @@ final class JedisTourIT {
         assertThat(client.xinfoConsumers2("stream", "group")).hasSize(2);
     }
 
-    // ------------------------------------------------------------------ waiting and being told
+    // ------------------------------------------------------------------ blocking commands and Pub/Sub
 
     @Test
     void a_pop_that_waits_gets_what_another_connection_pushes() {

@@ -16,7 +16,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// Syncs that take a while, and what happens to them on the way.
+/// Tests syncs of large data sets, and failures during them.
 final class LargeDataIT {
     private static final int BIG = 100 * 1024 * 1024;
     private static final int LONGEST_STRING_BYTES = 512 * 1024 * 1024;
@@ -35,7 +35,7 @@ final class LargeDataIT {
         }
     }
 
-    /// Values that do not compress, so that a sync is as long as it looks.
+    /// Writes incompressible values, so that RDB compression does not shorten the sync.
     private static void fillWithNoise(Server server, int keys, int bytes) {
         Random random = new Random(keys);
         byte[] value = new byte[bytes];
@@ -123,7 +123,7 @@ final class LargeDataIT {
             replica.follow(master);
             replica.awaitSyncedWith(master);
             replica.signal("STOP");
-            // More than the kernel's buffers and the limit together can hold.
+            // Write more than the socket buffers and the output buffer limit hold together.
             fillWithNoise(master, 400, 64 * 1024);
             master.awaitLog("scheduled to be closed ASAP for overcoming of output buffer limits");
             master.awaitInfo("connected_slaves", "0");
@@ -144,7 +144,7 @@ final class LargeDataIT {
         "NODE_OF_NODE,no,disabled"
     })
     void a_sync_survives_the_death_of_either_side(Pairing pairing, String diskless, String load) throws IOException {
-        // Twenty seconds for all keys: neither sync is over before it is seen.
+        // Saving all keys takes 20 s, so neither sync finishes before the test observes it.
         String[] slow = {"--repl-diskless-sync", diskless, "--rdb-key-save-delay", "2000"};
         Server master = pairing.master.start(directory, "master", slow);
         Server replica = pairing.replica.start(directory, "replica", "--repl-diskless-load", load);
@@ -166,7 +166,7 @@ final class LargeDataIT {
                     toMaster);
             replica.awaitInfo("master_sync_in_progress", "1");
         }
-        // The master is dead in the middle of the second one.
+        // The master has now been killed during the second sync.
         try (Server last = replica;
                 Server again = pairing.master.startAt(master.port(), directory.resolve("master"))) {
             Traffic.random().run(again, 1000);
@@ -184,15 +184,15 @@ final class LargeDataIT {
                 Jedis client = master.client()) {
             fillWithNoise(master, 200, 200 * 1024);
             replica.signal("STOP");
-            // A request that waits in the socket of a process that stands still.
+            // REPLICAOF waits in the socket buffer of the stopped process.
             Thread follow = Thread.ofVirtual().start(() -> replica.follow(master));
             replica.signal("CONT");
             master.awaitLog(diskless.equals("yes") ? "Background RDB transfer started" : "Starting a disk-based full sync");
             replica.signal("STOP");
             master.awaitLog("Disconnecting timedout replica");
-            // The master serves as if nothing were.
+            // The master keeps serving clients.
             assertThat(client.set("key", "value")).isEqualTo("OK");
-            // The next one may take as long as a busy machine needs.
+            // Give the next sync enough time on a busy machine.
             client.configSet("repl-timeout", "60");
             replica.signal("CONT");
             replica.awaitSyncedWith(master);
@@ -228,7 +228,7 @@ final class LargeDataIT {
             }
             replica.follow(master);
             replica.awaitSyncedWith(master);
-            // Not earlier: a busy machine may need longer than that for the first sync.
+            // Lower repl-timeout only now: the first sync can take more than 2 s on a busy machine.
             try (Jedis client = replica.client()) {
                 client.configSet("repl-timeout", "2");
             }

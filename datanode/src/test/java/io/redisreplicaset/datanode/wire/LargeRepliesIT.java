@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Clients ask the master of a set of the smallest pods for far more than its heap and buffers hold.
+/// Clients request far more data than fits in the heap and buffers of a master in the smallest pod.
 final class LargeRepliesIT {
     private static final String VALUE = "x".repeat(1 << 20);
 

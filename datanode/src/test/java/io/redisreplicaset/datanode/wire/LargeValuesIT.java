@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/// The largest values of a 256Mi pod, on data nodes whose heap is watched: no copy of a value may pass through it.
+/// Tests that the largest values a 256Mi pod accepts are never copied onto the Java heap.
 final class LargeValuesIT {
     private static final String VALUE = randomText(12_000_000);
     private static final String PART = VALUE.substring(1, 3_000_000);
@@ -52,7 +52,7 @@ final class LargeValuesIT {
                 .withJvmOptions("-Xmx51m", "-XX:MaxDirectMemorySize=51m", "-Xlog:gc"));
     }
 
-    /// A heap of 16 MiB has to grow for one value, which the collector's log or INFO then shows.
+    /// A single value would force the 16 MiB heap to grow, which the GC log or INFO would show.
     private static void assertHeapStayedSmall(NodeProcess node) {
         assertThat(node.log()).doesNotContainPattern("\\([2-9]\\dM\\)");
         assertThat(Long.parseLong(node.info("used_memory_heap"))).isLessThan(16 << 20);

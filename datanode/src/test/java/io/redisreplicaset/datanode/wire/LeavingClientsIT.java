@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What becomes of requests whose connection ends before they are done.
+/// Tests requests whose connection closes before they complete.
 final class LeavingClientsIT {
     @TempDir
     private Path directory;
@@ -80,7 +80,7 @@ final class LeavingClientsIT {
                 Wire other = node.wire()) {
             other.say("PING");
             String id = closed.say("CLIENT", "ID");
-            sleeper.send("DEBUG", "SLEEP", "0.2"); // so that the next two are there at once
+            sleeper.send("DEBUG", "SLEEP", "0.2"); // so that the next two commands are read in one iteration
 
             closed.send("INCR", "n");
             other.send("CLIENT", "KILL", "ID", id);

@@ -52,8 +52,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What applications do with Lettuce, in both protocol versions: each data type, and each other thing that it has
-/// methods for. How it connects is in [ClientLibrariesIT].
+/// Tests typical Lettuce usage in RESP2 and RESP3: every data type and every other feature of its API.
+/// [ClientLibrariesIT] covers connection setup.
 @ParameterizedClass
 @EnumSource(ProtocolVersion.class)
 final class LettuceTourIT {
@@ -85,7 +85,7 @@ final class LettuceTourIT {
         commands.flushall();
     }
 
-    /// And all its connections.
+    /// Closes the client and all its connections.
     @AfterEach
     void disconnect() {
         client.close();
@@ -194,7 +194,7 @@ final class LettuceTourIT {
         assertThat(commands.xinfoConsumers("stream", "group")).hasSize(2);
     }
 
-    // ------------------------------------------------------------------ waiting and being told
+    // ------------------------------------------------------------------ blocking commands and Pub/Sub
 
     @Test
     void a_pop_that_waits_gets_what_another_connection_pushes() {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whose data may take the place of whose.
+/// Tests when a full sync may replace a node's data, depending on the set and lineage of the upstream.
 final class LineagesIT {
     @TempDir
     Path directory = Path.of("");
@@ -35,7 +35,7 @@ final class LineagesIT {
                 client.say("SET", "key", "value");
                 client.say("WAIT", "1", "5000");
             }
-            // The disk is gone, and a coordinator that has not looked promotes what came back.
+            // The master loses its disk, and a coordinator promotes the empty node without checking it.
             wipe(set.node(0));
             set.node(0).fence(2, MemberSet.COORDINATOR);
             set.node(0).promote(2, MemberSet.COORDINATOR, 1, List.of(set.node(0).nodeId()));
@@ -49,7 +49,7 @@ final class LineagesIT {
             try (Wire client = set.node(1).client()) {
                 assertThat(client.say("GET", "key")).isEqualTo("value");
             }
-            // It can still be saved: a later epoch for the one that has the data.
+            // The set recovers when the node with the data is elected in a later epoch.
             set.elect(3, 1);
             set.awaitSynced(1);
             try (Wire client = set.node(0).client()) {
@@ -68,7 +68,7 @@ final class LineagesIT {
                 client.say("SET", "key", "value");
                 client.say("WAIT", "2", "5000");
             }
-            // A relay with a new disk, told to follow and not synced: its own upstream is not there.
+            // The intermediate replica has an empty disk and cannot sync, because its own upstream is down.
             set.node(0).process().killAtOnce();
             wipe(set.node(1));
             set.node(1).follow(1, set.node(0));
@@ -82,7 +82,7 @@ final class LineagesIT {
 
     @Test
     void a_deposed_master_gives_up_what_only_it_has() throws IOException {
-        // Heartbeats are far apart: nobody tells the old master.
+        // Use a long heartbeat interval, so that the old master does not learn of the new epoch.
         try (MemberSet set = MemberSet.start(
                 directory, 3, "--replicaset-detection-timeout", "600000", "--replicaset-isolation", "keep-writing")) {
             set.elect(1, 0);

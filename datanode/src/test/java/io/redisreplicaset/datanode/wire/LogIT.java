@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Lines of the log that people and programs look for.
+/// Tests log lines that administrators and tools search for.
 final class LogIT {
     @Test
     void the_watchdog_tells_where_the_owner_is_while_it_stands_still(@TempDir Path directory) throws IOException {

@@ -71,7 +71,7 @@ final class LossyRelay implements AutoCloseable {
         String _ = lastOfLines(caller, LOGIN_COMMAND_LINES);
         Socket node = new Socket(LOOPBACK, nodePort);
         sockets.add(node);
-        // The node's reply to this is the caller's reply to its proof.
+        // The node's reply to this AUTH is forwarded as the reply to the caller's challenge response.
         sendLine(node, "AUTH replicaset:node " + NodeProcess.NODE_PASSWORD);
         inBackground(() -> copy(node, caller, openedIn));
         copy(caller, node, openedIn);

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A request of many small arguments does not tell how long it is.
+/// Tests query buffer growth for a request of many small arguments, whose total size is not known in advance.
 final class ManyArgumentsIT {
     private static final String ARGUMENT = "$1\r\na\r\n";
 

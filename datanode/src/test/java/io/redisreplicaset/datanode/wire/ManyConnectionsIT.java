@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// After a failover all clients come at once. Were one taken in a turn, the last would wait for as many busy turns.
+/// After a failover all clients reconnect at once. With one accept per event-loop iteration, the last client would wait
+/// as many busy iterations as there are clients.
 final class ManyConnectionsIT {
     @Test
     void all_that_wait_are_accepted_in_one_turn(@TempDir Path directory) throws IOException {

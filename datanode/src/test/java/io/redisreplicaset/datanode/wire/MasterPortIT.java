@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/// The port that means "the master", on every node of a set.
+/// Tests `replicaset-master-port`, on which every node of a set routes clients to the master.
 final class MasterPortIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration A_MOMENT = Duration.ofMillis(300);
@@ -162,7 +162,7 @@ final class MasterPortIT {
         try (Doors doors = new Doors(directory, 2)) {
             doors.set.elect(1, 0);
             doors.set.awaitSynced(0);
-            // It waits when its input ends, or only behind another wait, or only behind a pause.
+            // BLPOP is already blocked at EOF, or blocks only after a WAIT, or only after a pause.
             for (String before : List.of("PING", "WAIT 9 100", "CLIENT PAUSE 100 WRITE")) {
                 try (Socket worker = new Socket(InetAddress.getLoopbackAddress(), doors.ports.get(1));
                         Wire master = doors.set.node(0).client()) {
@@ -210,8 +210,8 @@ final class MasterPortIT {
                 for (int i = 0; i < requests; i++) {
                     client.send("GET", "a");
                 }
-                // Nobody reads yet, so the master has to wait, and the node in between keeps next to nothing. Meanwhile
-                // the connection gets old enough to be ended.
+                // The client does not read yet, so the master must wait and the proxying node buffers almost nothing.
+                // Meanwhile the connection becomes old enough to be closed.
                 Awaitility.await()
                         .pollDelay(Duration.ofSeconds(6))
                         .atMost(PATIENCE)
@@ -275,7 +275,7 @@ final class MasterPortIT {
         try (Doors doors = new Doors(directory, 1, "--maxclients", Integer.toString(max))) {
             List<Wire> waiting = new ArrayList<>();
             try {
-                // The coordinator and the question below are clients, too.
+                // The coordinator's connection and the INFO query below also count as clients.
                 while (doors.passing(0) < max - 2 && waiting.size() < max) {
                     waiting.add(doors.client(0));
                 }

@@ -53,14 +53,14 @@ final class Member implements AutoCloseable {
         return new Wire(port());
     }
 
-    /// One that may steer the node.
+    /// Opens a connection that is authenticated as the coordinator.
     Wire coordinator() {
         Wire wire = new Wire(port());
         assertThat(wire.say("AUTH", "replicaset", NodeProcess.SET_PASSWORD)).isEqualTo("OK");
         return wire;
     }
 
-    /// One that the node takes for another node of its set.
+    /// Opens a connection that is authenticated as another node of the set.
     Wire peer() {
         Wire wire = new Wire(port());
         assertThat(wire.say("AUTH", "replicaset:node", NodeProcess.NODE_PASSWORD))
@@ -68,7 +68,7 @@ final class Member implements AutoCloseable {
         return wire;
     }
 
-    /// Starts it again on the same folder and port, after its end.
+    /// Restarts the exited node with the same directory and port.
     void startAgain() throws IOException {
         control.close();
         process = NodeProcess.serving(wish.atPort(port()));

@@ -87,7 +87,7 @@ final class MemberCommandsIT {
                 toReplica.send("SHUTDOWN", "NOSAVE", "NOW");
                 replica.process().awaitExit();
             }
-            // Without a master, only its own files can make it intact.
+            // Without a master, the replica can become intact only from its own files.
             set.node(0).process().killAtOnce();
             replica.startAgain();
 
@@ -105,7 +105,7 @@ final class MemberCommandsIT {
             shutDownDuring(set.node(1), "while true do end");
             shutDownDuring(set.node(0), "redis.call('SET', 'half', 1) while true do end");
 
-            // Neither has a master, so only its own files can make it intact.
+            // Neither node has a master, so each can become intact only from its own files.
             for (Member member : List.of(set.node(0), set.node(1))) {
                 member.startAgain();
                 assertThat(member.status("intact")).isEqualTo("1");
@@ -139,7 +139,8 @@ final class MemberCommandsIT {
         return request.getFirst().equals("DEBUG");
     }
 
-    /// One request for each refused name, and the examples of the limited ones.
+    /// Returns a request for each command or directive that the page lists as refused, plus the page's examples for
+    /// the restricted ones.
     private Stream<List<String>> requests() {
         return Stream.concat(
                 MemberCommandsPage.names(Decision.REFUSED).stream().map(this::request),
@@ -172,7 +173,7 @@ final class MemberCommandsIT {
                 .toList();
     }
 
-    /// The users of a set whose spec has the user `shop`.
+    /// Writes the profile of a set whose spec defines the user `shop`.
     private Path profile() throws IOException, NoSuchAlgorithmException {
         String hash = HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-256").digest(PASSWORD.getBytes(StandardCharsets.UTF_8)));

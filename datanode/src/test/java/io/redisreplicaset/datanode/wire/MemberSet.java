@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Some nodes of one set, and the moves of a coordinator that knows what it does.
+/// The data node processes of one set, with methods that act as a correct coordinator.
 final class MemberSet implements AutoCloseable {
     static final String SET_ID = "6f9b2c1e-set";
     static final String COORDINATOR = "operator-1";
@@ -20,7 +20,7 @@ final class MemberSet implements AutoCloseable {
         this.jvmOptions = jvmOptions;
     }
 
-    /// Starts nodes `kv-0`, `kv-1`, … that know of one another, and have no master yet.
+    /// Starts nodes `kv-0`, `kv-1`, … as peers of each other, without a master.
     static MemberSet start(Path directory, int count, String... directives) throws IOException {
         return start(directory, count, List.of(), directives);
     }
@@ -48,7 +48,7 @@ final class MemberSet implements AutoCloseable {
                 "400",
                 "--repl-diskless-sync-delay",
                 "0",
-                // Offsets move by what a test writes, and not by pings in between.
+                // Only the test's writes should advance the offset, not replication pings.
                 "--repl-ping-replica-period",
                 "3600"));
         all.addAll(List.of(directives));
@@ -60,7 +60,7 @@ final class MemberSet implements AutoCloseable {
                         .loggingTo(directory));
     }
 
-    /// One more node, which the others are told of.
+    /// Starts another node and updates the peer list of every node.
     Member add(Path directory, String... directives) throws IOException {
         Member added = startNode(directory, "kv-" + members.size(), directives);
         members.add(added);
@@ -90,12 +90,12 @@ final class MemberSet implements AutoCloseable {
         return members.size() / 2 + 1;
     }
 
-    /// An election as it should be: everyone promises, one is promoted, the rest follow it.
+    /// Runs a regular election: fences all nodes, promotes one and makes the others its replicas.
     void elect(long epoch, int ordinal) {
         elect(epoch, ordinal, members);
     }
 
-    /// An election that relieves a master which was asked to stop: it goes when it is fenced, and follows nobody.
+    /// Elects a successor to a master that is shutting down. That master exits once fenced, so it gets no FOLLOW.
     void relieve(Member leaving, long epoch, int ordinal) {
         elect(
                 epoch,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// MIGRATE between servers of either kind.
+/// Tests MIGRATE between data nodes, and to and from Redis.
 final class MigrateIT {
     private static final int LONG_LIST = 200_000;
 

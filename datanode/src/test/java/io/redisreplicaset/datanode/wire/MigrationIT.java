@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// From redis-server to a node and back, with values of every type: by one REPLICAOF, or by the data folder. From
-/// Valkey and back by REPLICAOF.
+/// Tests moving values of every type from Redis to a data node and back, by REPLICAOF or by reusing the data directory.
+/// Valkey is tested by REPLICAOF only.
 final class MigrationIT {
-    /// In each line `#` is a number that grows, and `%` one of three. Several of them leave the outcome to chance or to
-    /// the clock, which a replica must not ask again.
+    /// Write templates: `#` is the round number and `%` is that number modulo 3. Several depend on randomness or
+    /// the clock, so a replica must apply their effects instead of evaluating them again.
     private static final List<String> WRITES = """
             SET text% # EX 100000
             INCRBYFLOAT fraction 0.25
@@ -72,7 +72,7 @@ final class MigrationIT {
         }
     }
 
-    /// The digest knows nothing of groups and functions.
+    /// Returns the digest plus consumer group state and functions, which DEBUG DIGEST does not cover.
     private static List<String> content(Server server) {
         try (Wire client = server.wire()) {
             return List.of(server.digest(), client.say("XPENDING", "stream", "group"), client.say("FUNCTION", "LIST"));
@@ -119,7 +119,7 @@ final class MigrationIT {
         }
     }
 
-    /// Each one follows the one before it. Values of every type come to it in the snapshot, and in the stream.
+    /// Builds a replication chain. Each replica receives every data type both by full sync and in the stream.
     private List<Server> chainOf(Server... servers) {
         Server master = servers[0];
         prepare(master);
@@ -133,7 +133,7 @@ final class MigrationIT {
         return new ArrayList<>(List.of(servers));
     }
 
-    /// The old master goes to the end of the chain.
+    /// Promotes the second server and moves the old master to the end of the chain.
     private void promoteSecond(List<Server> chain) {
         Server old = chain.removeFirst();
         Server master = chain.getFirst();

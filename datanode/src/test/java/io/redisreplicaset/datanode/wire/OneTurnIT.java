@@ -9,7 +9,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What arrives together is served in one turn of the loop, and each of it is told of what came before.
+/// Requests that arrive together run in one event-loop iteration. Each must see the effects of the earlier ones.
 final class OneTurnIT {
     @TempDir
     Path directory = Path.of("");
@@ -30,13 +30,13 @@ final class OneTurnIT {
                 master.pause(0);
                 long before = master.number("offset");
                 Status fenced = inOneTurn(master, client, coordinator, "FENCE " + MemberSet.SET_ID + " 2 operator-1");
-                // What an election compares is what was answered with OK.
+                // The offset that an election compares must include every acknowledged write.
                 assertThat(Long.parseLong(fenced.text("offset"))).isGreaterThan(before);
             }
         }
     }
 
-    /// A write and then a command: both wait when the node wakes up.
+    /// Sends a write and a REPLICASET command to the stopped node, so that it reads both in one event-loop iteration.
     private static Status inOneTurn(Member node, Wire client, Wire coordinator, String command) throws IOException {
         node.process().signal("STOP");
         client.sendText("SET key value\r\n");
@@ -60,7 +60,8 @@ final class OneTurnIT {
                     .until(() -> silenceMillis(watched.status(), "kv-2") > 400);
             silent.process().signal("STOP");
             watched.process().signal("STOP");
-            // Its answer waits where the watched node finds it first when it wakes up, later than it suspects anybody.
+            // Queue kv-2's heartbeat reply, so that the watched node reads it first when it resumes after the detection
+            // timeout.
             heard.process().signal("CONT");
             Awaitility.await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
             watched.process().signal("CONT");

@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode.wire;
 
-/// Who replicates from whom.
+/// The server implementations of a replica and its master, named `<replica>_OF_<master>`.
 enum Pairing {
     NODE_OF_REDIS(Program.REDIS, Program.NODE),
     REDIS_OF_NODE(Program.NODE, Program.REDIS),

@@ -14,7 +14,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.params.ClientKillParams;
 
-/// Going on from where one was: after a lost link, a restart of either side, a promotion.
+/// Tests partial sync after a lost link, a restart of either side, and a promotion.
 @Tag("smoke")
 final class PartialResyncIT {
     private static final String BIG_BACKLOG = "16mb";
@@ -45,7 +45,7 @@ final class PartialResyncIT {
             replica.awaitSyncedWith(master);
             for (int i = 1; i <= 4; i++) {
                 traffic.run(master, 1000);
-                // From either end, in the middle of the stream.
+                // Kill the link mid-stream, alternately on the replica and on the master.
                 killLinks(i % 2 == 0 ? master : replica, i % 2 == 0 ? ClientType.REPLICA : ClientType.MASTER);
                 traffic.run(master, 1000);
                 replica.awaitSyncedWith(master);
@@ -123,12 +123,12 @@ final class PartialResyncIT {
         }
     }
 
-    /// Three programs in each place: master, the one that is promoted, and a sibling that goes on with it.
+    /// Runs with Redis and a data node in each role: old master, promoted replica and sibling.
     @ParameterizedTest
     @EnumSource
     void siblings_and_the_old_master_go_on_with_the_promoted_replica(Pairing pairing) throws IOException {
         Traffic traffic = Traffic.random();
-        // Without a word of its own in the stream the old master stays where the promoted one left it.
+        // Without replication pings, the old master's offset stays where it was at the promotion.
         try (Server master = start(pairing.master, "master", "--repl-ping-replica-period", "3600");
                 Server chosen = start(pairing.replica, "chosen");
                 Server sibling = start(pairing.master, "sibling");
@@ -179,7 +179,7 @@ final class PartialResyncIT {
         }
     }
 
-    /// The middle of a chain is promoted: who is below it learns the new name of the history, and needs nothing.
+    /// The downstream replicas adopt the new replication ID without a full sync.
     @Test
     void the_end_of_a_chain_follows_a_promotion_in_its_middle() throws IOException {
         try (Server top = start(Program.REDIS, "top");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What kubelet and Prometheus are told.
+/// Tests the liveness, readiness and metrics endpoints.
 @Tag("smoke")
 final class ProbesIT {
     @TempDir
@@ -134,7 +134,7 @@ final class ProbesIT {
             set.elect(1, 0);
             client.send("DEBUG", "SLEEP", "5");
             assertThat(get(admin, "/livez").status).isEqualTo(200);
-            // It was answered while the loop that serves clients stood still.
+            // The probe was answered while the main thread was still blocked.
             assertThat(client.poll(Duration.ofMillis(1))).isEmpty();
             assertThat(client.readText()).isEqualTo("OK");
         }

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 
-/// Signals to processes that a test has started.
+/// Sends signals to processes that a test has started.
 public final class ProcessSignal {
     private ProcessSignal() {}
 
-    /// Returns when the signal is sent; in the case of `STOP`, when every thread of the process stands still. On a busy
-    /// machine that is milliseconds later, and until then the process may answer whom it likes.
+    /// Sends a signal. For `STOP`, also waits until every thread of the process has stopped: on a busy machine that
+    /// takes milliseconds, during which the process can still reply.
     ///
     /// @param name such as `TERM`, `STOP`, `CONT`
     public static void send(long pid, String name) throws IOException {
@@ -30,7 +30,7 @@ public final class ProcessSignal {
                     .atMost(Duration.ofSeconds(10))
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(1))
-                    // A thread that was listed may be gone when it is read.
+                    // A listed thread can exit before its stat file is read.
                     .ignoreExceptionsMatching(
                             gone -> gone instanceof IOException || gone instanceof DirectoryIteratorException)
                     .until(() -> standsStill(pid));
@@ -40,7 +40,7 @@ public final class ProcessSignal {
     private static boolean standsStill(long pid) throws IOException {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
             for (Path thread : threads) {
-                // "pid (name) state …", where the name may hold anything.
+                // The format is "pid (name) state …", and the name can contain any character.
                 String stat = Files.readString(thread.resolve("stat"));
                 if (stat.charAt(stat.lastIndexOf(')') + 2) != 'T') {
                     return false;

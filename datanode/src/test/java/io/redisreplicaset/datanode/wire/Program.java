@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which program a server is: ours, or a real redis-server.
+/// A server implementation: this project's data node, or redis-server.
 enum Program {
     NODE,
     REDIS;
 
     private static final List<String> QUICK = List.of("--save", "", "--repl-diskless-sync-delay", "0");
 
-    /// A server in a folder of its own below `parent`, without save points, that keeps no replica waiting.
+    /// Starts a server in its own directory under `parent`, without save points or a diskless sync delay.
     Server start(Path parent, String name, String... directives) throws IOException {
         return startAt(PeerServer.freePort(), Files.createDirectories(parent.resolve(name)), directives);
     }

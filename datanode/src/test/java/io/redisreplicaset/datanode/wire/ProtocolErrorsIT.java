@@ -17,12 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bytes that are no requests, or hardly: answered to the byte as a real server answers them.
+/// Malformed and borderline requests must get byte-for-byte the same replies as from Redis.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ProtocolErrorsIT {
     private static final Duration SILENCE = Duration.ofMillis(60);
 
-    /// More than it takes to read the longest request.
+    /// More event-loop iterations than the server needs to read the longest request.
     private static final int TURNS = 10;
 
     private Server redis;
@@ -32,7 +32,7 @@ final class ProtocolErrorsIT {
     void start(@TempDir Path directory) throws IOException {
         redis = Program.REDIS.start(directory, "redis");
         node = Program.NODE.start(directory, "node");
-        // The first request of a process takes longer than the silence that ends an answer.
+        // Warm up: the first request takes longer than the idle time that marks the end of a reply.
         node.info("role");
     }
 
@@ -95,7 +95,8 @@ final class ProtocolErrorsIT {
 
     @Test
     void a_browser_is_sent_away_without_the_answer_to_its_first_line() {
-        // In one piece: Redis throws away what it has not sent by then, so here it does matter how the bytes arrive.
+        // Send in one write: Redis discards unsent replies when it closes, so the result depends on how the bytes are
+        // split.
         String request = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
         assertThat(answer(node, request)).isEqualTo(answer(redis, request)).isEqualTo("(closed)");
     }
@@ -150,7 +151,8 @@ final class ProtocolErrorsIT {
         }
     }
 
-    /// A silence alone could be that of a busy machine: it counts from when the server has served others after this.
+    /// Reads until the connection is idle. A busy machine could look idle too, so the idle timer starts only after
+    /// the server has answered later requests from another client.
     private static String wholeAnswer(Server server, Wire wire) {
         try (Wire other = server.wire()) {
             for (int turn = 0; turn < TURNS; turn++) {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `replicaset-durability quorum-fsync`: a copy in memory is not enough for an OK.
+/// Tests `replicaset-durability quorum-fsync`: a write that is only in a replica's memory is not acknowledged.
 final class QuorumFsyncIT {
     @Test
     void an_ok_waits_for_the_disk_of_a_replica_which_is_intact_after_a_kill(@TempDir Path directory)

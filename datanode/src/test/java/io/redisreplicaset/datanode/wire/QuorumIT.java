@@ -22,10 +22,10 @@ final class QuorumIT {
                     + " answered is unknown";
     private static final Duration AT_ONCE = Duration.ofMillis(20);
 
-    /// For a test of what happens when the time is over.
+    /// A quorum timeout in milliseconds, for tests in which it must expire.
     private static final String SHORT_TIMEOUT = "1000";
 
-    /// For a test in which it must not be over, however busy the machine is.
+    /// A quorum timeout in milliseconds that must not expire, even on a busy machine.
     private static final String LONG_TIMEOUT = "30000";
 
     @TempDir
@@ -59,7 +59,7 @@ final class QuorumIT {
                 set.node(2).process().signal("STOP");
                 writer.send("SET", "key", "2");
                 assertThat(writer.poll(Duration.ofMillis(300))).isEmpty();
-                // A read that would show it waits as well; what shows no data does not.
+                // A read of the uncommitted write waits too. A command that returns no data does not.
                 reader.send("GET", "key");
                 assertThat(reader.poll(Duration.ofMillis(100))).isEmpty();
                 assertThat(pinger.say("PING")).isEqualTo("PONG");
@@ -128,17 +128,17 @@ final class QuorumIT {
                 long began = System.nanoTime();
                 writer.send("SET", "key", "2").send("GET", "key").send("PING");
                 assertThat(writer.readText()).isEqualTo(NO_QUORUM);
-                // More than the default of 5 s: it is the timeout that was asked for.
+                // Longer than the default of 5 s, so the configured timeout was applied.
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(5400));
                 assertThat(writer.isClosedWithin(Duration.ofSeconds(5))).isTrue();
-                // From here on there will be a quorum, and it may take its time.
+                // The quorum is about to return, so the next write must not time out.
                 assertThat(late.say("CONFIG", "SET", "replicaset-quorum-timeout", LONG_TIMEOUT))
                         .isEqualTo("OK");
                 late.send("SET", "key", "3");
                 assertThat(late.poll(AT_ONCE)).isEmpty();
                 set.node(1).process().signal("CONT");
                 set.node(2).process().signal("CONT");
-                // Never a false refusal either: what was unknown has happened.
+                // There is no false rejection either: the write with the unknown outcome has taken effect.
                 assertThat(late.readText()).isEqualTo("OK");
             }
             set.node(1).await("offset", set.node(0).status("offset"));
@@ -186,7 +186,7 @@ final class QuorumIT {
                 for (int i = 0; i < 20; i++) {
                     assertThat(writer.say("SET", "key", Integer.toString(i))).isEqualTo("OK");
                 }
-                // Each ack came when it was due, and not at the next second.
+                // Each ack was forwarded immediately, not with the once-per-second ack.
                 assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
                 set.node(2).process().signal("STOP");
                 writer.send("SET", "key", "held");
@@ -219,7 +219,7 @@ final class QuorumIT {
                     .doesNotContain(set.node(2).nodeId());
             set.node(1).process().signal("STOP");
             try (Wire writer = set.node(0).client()) {
-                // It has the write, but its word counts for nothing.
+                // The new node has the write, but it is not a voter, so its ack does not count.
                 assertThat(writer.say("SET", "key", "value")).isEqualTo(NO_QUORUM);
             }
             set.node(1).process().signal("CONT");
@@ -244,7 +244,7 @@ final class QuorumIT {
                 set.node(1).process().signal("STOP");
                 set.node(2).process().signal("STOP");
                 assertThat(writer.say("SET", "key", "value")).isEqualTo(NO_QUORUM);
-                // It was sent at once, and arrives when it arrives.
+                // The write was replicated without waiting for the quorum, but arrives asynchronously.
                 Awaitility.await()
                         .atMost(Duration.ofSeconds(20))
                         .untilAsserted(() -> assertThat(client.get("key")).isEqualTo("value"));

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What guides to Redis's replication tell their readers to do.
+/// Runs the procedures that Redis replication guides describe.
 final class RecipesIT {
     @TempDir
     private Path directory;

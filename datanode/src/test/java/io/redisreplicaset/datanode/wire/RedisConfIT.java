@@ -17,17 +17,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/// A configuration that was written for Redis.
+/// Tests that a data node accepts configuration files written for Redis.
 final class RedisConfIT {
-    /// What the tests give, and not the program.
+    /// Directives that the test fixtures set, so their values are not defaults.
     private static final Set<String> GIVEN =
             Set.of("port", "dir", "save", "repl-diskless-sync-delay", "bind", "logfile");
 
-    /// What Redis does not have, beside the directives of a set.
+    /// Directives that Redis lacks, apart from `replicaset-*`.
     private static final Set<String> OUR_OWN =
             Set.of("admin-bind", "admin-port", "exit-when-stdin-closes", "transport");
 
-    /// As Debian's package brings it.
+    /// The `redis.conf` from the Debian package.
     private static final Path STOCK = Path.of("/etc/redis/redis.conf");
 
     @TempDir
@@ -47,7 +47,7 @@ final class RedisConfIT {
         }
     }
 
-    /// The resources are the lines of each release's `redis.conf` that are no comments.
+    /// Each resource is the `redis.conf` of one Redis release, without its comments.
     @ParameterizedTest
     @ValueSource(strings = {"3.2", "5.0", "6.0", "6.2", "7.0"})
     void the_one_of_each_release_starts_a_node(String release) throws IOException {

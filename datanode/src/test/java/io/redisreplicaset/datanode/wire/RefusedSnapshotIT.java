@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/// A real server that holds what this node has no room for: refused by name, with nothing lost.
+/// A Redis master uses a database index beyond the replica's `databases`. The replica must reject the snapshot, log the
+/// cause and keep its data.
 final class RefusedSnapshotIT {
     @TempDir
     Path directory = Path.of("");
@@ -36,18 +37,18 @@ final class RefusedSnapshotIT {
                     .findFirst()
                     .orElseThrow();
             assertThat(line).contains("expected a database from 0 to 8 (`databases`), got database 9");
-            // The line is logged a moment before the load is over; what is answered after it is the old data.
+            // The error is logged just before loading ends. The first reply after -LOADING must be the old data.
             assertThat(Awaitility.await()
                             .atMost(Duration.ofSeconds(10))
                             .ignoreExceptionsMatching(
                                     busy -> String.valueOf(busy.getMessage()).startsWith("LOADING "))
                             .until(() -> Optional.ofNullable(client.get("mine")), _ -> true))
                     .contains("value");
-            // As soon as it can be taken, it is.
+            // The full sync succeeds once database 9 is empty.
             toRedis.del("shopping");
             node.awaitSyncedWith(redis);
             assertThat(node.digest()).isEqualTo(redis.digest());
-            // And in the stream: said loudly, since from here on the two differ.
+            // The same write in the replication stream is logged as critical, because the replica now diverges.
             toRedis.rpush("shopping", "milk");
             node.awaitLog("== CRITICAL == This replica is sending an error to its master");
             Awaitility.await()

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Replicas of no set that are told to follow one another in a circle.
+/// Tests standalone replicas whose REPLICAOF commands form a cycle.
 final class ReplicaCycleIT {
     @TempDir
     Path directory = Path.of("");

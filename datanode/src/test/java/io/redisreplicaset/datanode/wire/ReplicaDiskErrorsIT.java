@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `replica-ignore-disk-write-errors` on a replica of no set.
+/// Tests `replica-ignore-disk-write-errors` on a standalone replica.
 final class ReplicaDiskErrorsIT {
     @TempDir
     Path directory = Path.of("");

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 
-/// What a client of a master or a replica sees: exactly what it sees on a real server.
+/// Tests that clients of a master or a replica see the same behavior as on Redis.
 final class ReplicaIT {
     @TempDir
     Path directory = Path.of("");
@@ -32,7 +32,7 @@ final class ReplicaIT {
         }
     }
 
-    /// What is done with a replica that has all of its master, and with a client of each.
+    /// A test body that gets a master, its synced replica and a connection to each.
     @FunctionalInterface
     private interface Scenario {
         void play(Server master, Server replica, Wire toMaster, Wire toReplica) throws IOException;
@@ -110,7 +110,7 @@ final class ReplicaIT {
             assertThat(toMaster.say("ROLE")).isEqualTo("[master, 0, []]");
             replica.follow(master);
             replica.awaitSyncedWith(master);
-            // A ping may come between the two questions.
+            // Retry, because a replication ping can advance the offset between ROLE and INFO.
             Awaitility.await()
                     .atMost(Duration.ofSeconds(10))
                     .untilAsserted(() -> assertThat(toReplica.say("ROLE"))
@@ -144,7 +144,7 @@ final class ReplicaIT {
             assertThat(client.say("WAIT", "2", "5000")).isEqualTo("2");
             two.signal("STOP");
             client.say("SET", "key", "other");
-            // The one that has it counts as soon as it has said so.
+            // WAIT counts the running replica as soon as it acknowledges.
             assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
             assertThat(client.say("WAIT", "2", "300")).isEqualTo("1");
             two.signal("CONT");
@@ -170,7 +170,7 @@ final class ReplicaIT {
             client.say("CONFIG", "SET", "replica-read-only", "no");
             assertThat(client.say("SET", "key", "value")).isEqualTo("OK");
             assertThat(client.say("GET", "key")).isEqualTo("value");
-            // What it writes for itself is no part of the history, or the two would never be at one offset again.
+            // Local writes must not advance the replica's offset, or it would never match the master's again.
             replica.awaitSyncedWith(master);
         }
     }
@@ -271,7 +271,7 @@ final class ReplicaIT {
             toMaster.say("SET", "key", "value", "PX", "200");
             toMaster.say("SET", "stays", "value", "PX", "100000");
             replica.awaitSyncedWith(master);
-            // Its time is over: it is not shown, and it is not gone.
+            // The replica hides the expired key but does not delete it.
             Awaitility.await()
                     .atMost(Duration.ofSeconds(5))
                     .until(() -> toReplica.say("GET", "key").isEmpty());
@@ -315,7 +315,7 @@ final class ReplicaIT {
             assertThat(client.say("REPLCONF", "rdb-filter-only", "functions")).isEqualTo("OK");
             assertThat(client.say("WAIT", "1", "-1")).isEqualTo("-ERR timeout is negative");
             assertThat(client.say("WAIT", "x", "1")).isEqualTo("-ERR value is not an integer or out of range");
-            // A REPLCONF ACK from somebody who is no replica means nothing, and is not answered.
+            // REPLCONF ACK from a client that is not a replica is ignored and gets no reply.
             client.send("REPLCONF", "ACK", "1").send("PING");
             assertThat(client.readText()).isEqualTo("PONG");
         }

@@ -22,18 +22,18 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
 
-/// Jedis and Lettuce, which know nothing but the Sentinels' ports and the master's name.
-@SuppressWarnings("deprecation") // JedisSentinelPool is what applications have
+/// Jedis and Lettuce clients that are configured only with the Sentinel ports and the master name.
+@SuppressWarnings("deprecation") // applications still use JedisSentinelPool
 final class SentinelClients implements AutoCloseable {
     static final String PASSWORD = "foobared";
 
     private final JedisSentinelPool jedis;
     private final RedisClient lettuceClient = RedisClient.create();
 
-    /// Asks a Sentinel whenever it connects again.
+    /// This connection queries a Sentinel on every reconnect.
     private final StatefulRedisConnection<String, String> lettuce;
 
-    /// Asks five seconds after an event: a constant of the library.
+    /// This connection queries a Sentinel 5 s after an event. The delay is a constant in Lettuce.
     private final StatefulRedisMasterReplicaConnection<String, String> masterReplica;
 
     SentinelClients(String name, List<Integer> ports) {
@@ -67,9 +67,9 @@ final class SentinelClients implements AutoCloseable {
                 .until(condition);
     }
 
-    /// Each library sets the key of its name, and tries until that works.
+    /// Makes each client set the key named after it, retrying until the write succeeds.
     ///
-    /// @return when each had written, counted from `sinceNanos`, for whoever reads the test's output
+    /// @return the time from `sinceNanos` to each client's successful write, for the test output
     String write(String value, long sinceNanos) {
         Map<String, Long> millis = new TreeMap<>();
         Map<String, Callable<String>> writes = Map.of(

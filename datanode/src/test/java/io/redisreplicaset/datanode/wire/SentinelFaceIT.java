@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Sentinel ports of a set's members.
+/// Tests the Sentinel discovery port of a set's data nodes.
 @Tag("smoke")
 final class SentinelFaceIT {
     private final List<Integer> ports = new ArrayList<>();

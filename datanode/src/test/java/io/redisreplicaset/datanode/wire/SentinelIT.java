@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Sentinels as processes.
+/// Tests Sentinel mode with real processes.
 final class SentinelIT {
     private final List<Server> started = new ArrayList<>();
 

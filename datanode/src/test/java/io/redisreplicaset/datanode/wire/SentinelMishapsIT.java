@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What strangers, editors and name servers do to a Sentinel's process.
+/// Tests a Sentinel process against unknown peers, edits to its config file and DNS changes.
 final class SentinelMishapsIT {
     @TempDir
     private Path directory;

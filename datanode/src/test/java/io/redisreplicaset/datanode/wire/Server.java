@@ -10,7 +10,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.ShutdownParams;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// A server as a process of its own, whichever program it is.
+/// A server process: a data node, Redis or Valkey.
 public interface Server extends AutoCloseable {
     Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -20,7 +20,7 @@ public interface Server extends AutoCloseable {
 
     String log();
 
-    /// Waits until it has ended.
+    /// Waits until the process has exited.
     void awaitExit();
 
     boolean isAlive();
@@ -36,7 +36,7 @@ public interface Server extends AutoCloseable {
         return new Wire(port());
     }
 
-    /// Kills it, and waits until it is gone.
+    /// Sends SIGKILL and waits until the process has exited.
     default void killAtOnce() {
         try {
             signal("KILL");
@@ -46,12 +46,12 @@ public interface Server extends AutoCloseable {
         awaitExit();
     }
 
-    /// Ends it in good order, with its data saved.
+    /// Sends SHUTDOWN SAVE and waits until the process has exited.
     default void shutDown() {
         try (Jedis client = client()) {
             client.shutdown(ShutdownParams.shutdownParams().save());
         } catch (JedisConnectionException gone) {
-            // That is the answer.
+            // A successful SHUTDOWN closes the connection without a reply.
         }
         awaitExit();
     }
@@ -71,7 +71,7 @@ public interface Server extends AutoCloseable {
         }
     }
 
-    /// DEBUG DIGEST: the same where the data is the same, in either program.
+    /// Returns DEBUG DIGEST, which is equal for equal data on Redis and on a data node.
     default String digest() {
         try (Jedis client = client()) {
             return new String(
@@ -80,7 +80,7 @@ public interface Server extends AutoCloseable {
         }
     }
 
-    /// A line of INFO; `(none)` where there is none of that name.
+    /// Returns the value of an INFO field, or `(none)` if there is no such field.
     default String info(String name) {
         try (Jedis client = client()) {
             return client.info()
@@ -99,14 +99,14 @@ public interface Server extends AutoCloseable {
                 .until(() -> info(name).equals(value));
     }
 
-    /// Makes it a replica of the other.
+    /// Makes this server a replica of `master`.
     default void follow(Server master) {
         try (Jedis client = client()) {
             client.replicaof("127.0.0.1", master.port());
         }
     }
 
-    /// Waits until it has all that its master has.
+    /// Waits until this server's link is up and its offset equals that of `master`.
     default void awaitSyncedWith(Server master) {
         awaitInfo("master_link_status", "up");
         Awaitility.await("replica at the offset of its master")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `replicaset-tls`: the steps by which a running set gets TLS.
+/// Tests the `replicaset-tls` modes through which a running set migrates to TLS.
 final class SetTlsIT {
     private static final String SET = MemberSet.SET_ID;
     private static final String REFUSAL = "-NOTLS This node takes connections with TLS only";
@@ -138,7 +138,7 @@ final class SetTlsIT {
             long before = connectionsOf(to);
             from.steer("EXPECT", SET, "127.0.0.1", to.port());
             from.steer("EXPECT", SET, "127.0.0.1", to.port());
-            // One to replicate, and one for the client.
+            // One connection for replication and one for the client.
             await(() -> connectionsOf(to) == before + 2);
             from.steer("PAUSE", SET, "60000");
             await(() ->

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the password of a set opens, and what stays closed without it.
+/// Tests the permissions of a set's internal users, and that ordinary clients lack them.
 final class SetUserIT {
     private static final String CLIENTS = "of-the-clients";
     private static final String INTRODUCTION =

@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// A replica at the end of a slow line: as long as it takes bytes, it is waited for.
+/// A master must not time out a replica on a slow network as long as that replica keeps reading.
 final class SlowReplicaIT {
     private static final int BYTES = 24 * 1024 * 1024;
 
-    /// So many pieces, with a pause before each: half of them take longer than `repl-timeout`.
+    /// The snapshot is read in this many chunks, each after a pause. Half of them take longer than `repl-timeout`.
     private static final int PIECES = 32;
 
     private static final Duration PAUSE = Duration.ofMillis(150);
@@ -38,7 +38,7 @@ final class SlowReplicaIT {
                         transport,
                         "--repl-timeout",
                         "2",
-                        // The stream begins with what the test writes, however long the copy has taken.
+                        // No pings, so the stream starts with the test's write however long the full sync takes.
                         "--repl-ping-replica-period",
                         "3600");
                 Jedis client = master.client();
@@ -54,16 +54,16 @@ final class SlowReplicaIT {
                 Awaitility.await().pollDelay(PAUSE).until(() -> true);
                 read += replica.readBytes(BYTES / PIECES).length;
                 if (i < PIECES / 2) {
-                    // Not a word from the replica: that it takes bytes is enough.
+                    // The replica sends nothing: reading alone keeps the link alive.
                     assertThat(client.info("replication"))
                             .containsPattern("slave0:.*,state=(send_bulk|wait_bgsave),offset=0,lag=0");
                 } else {
-                    // The other half may be in the kernel's hands already. Then the master waits for an ack, or for
-                    // what a real replica says until it can give one.
+                    // The second half may already be in the socket buffers. The master then waits for an ack, or for
+                    // the keepalive newlines that a real replica sends until it can ack.
                     replica.sendText("\n");
                 }
             }
-            // The rest is a header, a few facts and a checksum. Then it acks, and is online.
+            // The remaining bytes are RDB overhead: header, aux fields and checksum. The ack brings the replica online.
             replica.readBytes(BYTES - read);
             replica.everythingWithin(Duration.ofMillis(100));
             replica.send("REPLCONF", "ACK", "0");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A master and its replica with the heap of a pod of 256 MiB: the largest writes that are let in end neither.
+/// A master and a replica with the heap of a 256 MiB pod must both survive the largest writes that are accepted.
 final class SmallPodIT {
     @TempDir
     Path directory = Path.of("");
@@ -171,7 +171,7 @@ final class SmallPodIT {
             client.say("EVAL", filling, "0");
             client.say("SETRANGE", "string", "12000000", "x");
             for (int i = 0; holder.say("WATCH", i + "x".repeat(100_000)).equals("OK"); i++) {
-                // until there is no room
+                // Repeat until the request budget is exhausted.
             }
 
             assertThat(client.say("SMEMBERS", "set")).startsWith("-ERR the reply is too large");
@@ -207,7 +207,7 @@ final class SmallPodIT {
             try {
                 client.sendText("*1900002\r\n$5\r\nRPUSH\r\n" + "$0\r\n\r\n".repeat(1_900_001));
             } catch (UncheckedIOException closed) {
-                // It need not get to its end.
+                // The node may close the connection before the whole request is sent.
             }
 
             node.awaitLog("Closing client");
@@ -222,7 +222,7 @@ final class SmallPodIT {
                 Wire client = new Wire(node.port())) {
             client.say("CONFIG", "SET", "requirepass", "secret");
             for (int i = 0; i < 400; i++) {
-                // Each holds room for the argument that it announces.
+                // Each connection reserves buffer space for the argument length that it announces.
                 strangers.add(new Wire(node.port()).sendText("*1\r\n$16384\r\n"));
             }
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What `REPLICASET STATUS` tells, and most other commands answer.
+/// The parsed reply of `REPLICASET STATUS`, which most other REPLICASET subcommands also return.
 record Status(Map<String, RespValue> fields) {
     Status {
         fields = Map.copyOf(fields);

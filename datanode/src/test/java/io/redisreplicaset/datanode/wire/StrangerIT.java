@@ -18,13 +18,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The address that a member remembers has gone to somebody else.
+/// Tests what a data node sends when the address of a peer now belongs to an unrelated server.
 final class StrangerIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /// A heartbeat connection sends an empty line first.
     private static final String HELLO = " ?\\*4 \\$4 AUTH \\$15 replicaset:node \\$7 HELLO-1 \\$32 [0-9a-f]{32} ";
 
-    /// What makes a member call the address that follows: heartbeats, and the replication link.
+    /// Commands that make a node connect to an address: PEERS for heartbeats, FOLLOW for replication.
     private static final List<List<String>> REASONS = List.of(
             List.of("PEERS", MemberSet.SET_ID, "kv-1", "127.0.0.1"),
             List.of("FOLLOW", MemberSet.SET_ID, "1", "127.0.0.1"));
@@ -32,12 +32,12 @@ final class StrangerIT {
     @TempDir
     private Path directory;
 
-    /// Listens at the address, gives the same answer to whatever it is told, and writes all of that down.
+    /// A fake server that sends a fixed reply to every request and records all input.
     private static final class Stranger implements AutoCloseable {
         private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         private final byte[] answer;
 
-        /// What each connection was used to say, once that is over.
+        /// The complete input of each connection that has ended.
         private final Queue<String> heard = new ConcurrentLinkedQueue<>();
 
         Stranger(String answer) throws IOException {
@@ -65,7 +65,7 @@ final class StrangerIT {
                     read = visitor.getInputStream().read(buffer);
                 }
             } catch (IOException gone) {
-                // It has said all that it wanted to.
+                // The node has disconnected or stopped sending.
             }
             heard.add(all.toString().replace("\r\n", " "));
         }
@@ -76,7 +76,7 @@ final class StrangerIT {
         }
     }
 
-    /// What a member says to a stranger, first as to its peer and then as to its upstream.
+    /// Returns what a node sends to the fake server, first as its peer and then as its replica.
     private List<String> saidTo(String answer) throws IOException {
         List<String> said = new ArrayList<>();
         try (MemberSet set = MemberSet.start(directory, 1)) {

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A planned change of masters under load: no write that was answered is lost, and none hears anything but OK or a
-/// refusal that makes a retry safe.
+/// Tests switchovers under load. No acknowledged write may be lost, and every write must get either OK or an error that
+/// is safe to retry.
 @Tag("smoke")
 final class SwitchoverIT {
     private static final int WRITERS = 4;
@@ -28,12 +28,12 @@ final class SwitchoverIT {
     @TempDir
     Path directory = Path.of("");
 
-    /// Clients that write what nobody wrote before, to whoever they believe is the master.
+    /// Clients that write unique keys to the node they believe is the master.
     private static final class Load implements AutoCloseable {
         final Map<String, String> acked = new ConcurrentHashMap<>();
         final Map<String, Integer> refusals = new ConcurrentHashMap<>();
         final AtomicInteger unknown = new AtomicInteger();
-        /// Writers that have sent something, and were not answered yet.
+        /// The number of writers that are waiting for a reply.
         final AtomicInteger waiting = new AtomicInteger();
         final AtomicReference<Member> master;
         private final AtomicBoolean isOver = new AtomicBoolean();
@@ -57,7 +57,7 @@ final class SwitchoverIT {
                         isGood = writeOne(client, prefix + number, Integer.toString(number));
                     }
                 } catch (AssertionError | java.io.UncheckedIOException closed) {
-                    // What was sent last has an outcome that nobody knows.
+                    // The outcome of the last write is unknown.
                     unknown.incrementAndGet();
                 }
             }
@@ -80,8 +80,8 @@ final class SwitchoverIT {
             return false;
         }
 
-        /// Whether each writer has sent a write that this master, which is paused, has not executed. What it has
-        /// executed is answered: every write is a key of its own.
+        /// Whether the paused master holds an unexecuted write from every writer. Each write creates a new key,
+        /// so DBSIZE shows whether all executed writes have been acknowledged.
         boolean isHeldBy(Member paused) {
             try (Wire client = paused.client()) {
                 return client.say("DBSIZE").equals(Integer.toString(acked.size())) && waiting.get() == WRITERS;
@@ -103,7 +103,7 @@ final class SwitchoverIT {
 
     private static void switchOver(MemberSet set, Load load, long epoch, int from, int to) {
         List<String> voters = set.voters();
-        // It ends with the fencing, and must not end before.
+        // The pause must not expire before FENCE ends it.
         set.node(from).pause(60_000);
         // A writer that is between two writes would send the next one into a connection that is being closed.
         Awaitility.await("the writes of all writers are held")
@@ -123,7 +123,8 @@ final class SwitchoverIT {
         }
     }
 
-    /// With quorum durability the master must know it, too: what is not committed is never answered.
+    /// Whether the successor has caught up. With quorum durability the master must also have committed that offset,
+    /// because it never acknowledges an uncommitted write.
     private static boolean hasAll(Member successor, Status master) {
         long offset = master.number("offset");
         return successor.number("offset") == offset
@@ -133,7 +134,7 @@ final class SwitchoverIT {
     @ParameterizedTest
     @ValueSource(strings = {"async", "quorum"})
     void no_write_is_lost_and_none_is_left_without_an_answer(String durability) throws IOException {
-        // A busy machine keeps heartbeats waiting: no write is to be refused for that.
+        // Use a long isolation timeout, so that late heartbeats on a busy machine cause no rejected writes.
         try (MemberSet set = MemberSet.start(
                 directory, 3, "--replicaset-durability", durability, "--replicaset-isolation-timeout", "30000")) {
             set.elect(1, 0);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/// TLS on a node of no set, and on a Sentinel.
+/// Tests TLS on a standalone node and on a Sentinel.
 final class TlsIT {
     private final List<Server> started = new ArrayList<>();
 
@@ -40,7 +40,7 @@ final class TlsIT {
     private Authority authority;
     private Pair pair;
 
-    /// Its plain port is for the test's own questions.
+    /// A server with a TLS port. The test sends its own commands to the plaintext port.
     private record Secured(Server server, int tlsPort) {
         String say(String... words) {
             try (Wire wire = server.wire()) {
@@ -128,7 +128,7 @@ final class TlsIT {
         node.say("CONFIG", "SET", "loglevel", "verbose");
         List<Wire> stalled = new ArrayList<>();
         for (int i = 0; i < 450; i++) {
-            // Half a record; and a whole record with half a hello.
+            // Send a partial TLS record, and a complete record with a partial ClientHello.
             stalled.add(new Wire(port).sendBytes(new byte[] {22, 3, 1, 2, 0, 1}));
             stalled.add(new Wire(port).sendBytes(new byte[] {22, 3, 1, 0, 4, 1, 0, 1, 0}));
         }
@@ -162,7 +162,7 @@ final class TlsIT {
 
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 1_000_000; i++) {
-                            flood.startHandshake(); // behind the first, a KeyUpdate
+                            flood.startHandshake(); // every call after the first sends a KeyUpdate
                         }
                     })
                     .isInstanceOf(IOException.class);
@@ -222,7 +222,7 @@ final class TlsIT {
         assertThat(node.server.info("master_link_status")).isEqualTo("down");
     }
 
-    /// As Kubernetes changes a mounted Secret.
+    /// Replaces the files by an atomic symlink swap, as the kubelet does for a mounted Secret.
     private void mount(Path certificate, Path key) throws IOException {
         Path version = Files.createTempDirectory(directory, "version");
         Files.copy(certificate, version.resolve("tls.crt"));

@@ -7,7 +7,7 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.GetExParams;
 import redis.clients.jedis.params.SetParams;
 
-/// Changes of every kind that both programs know, drawn from a seed: what a replica must follow exactly.
+/// A seeded random mix of writes that both Redis and a data node support, for replication tests.
 final class Traffic {
     private static final int KEYS = 500;
     private static final int PIPELINED = 500;
@@ -25,7 +25,7 @@ final class Traffic {
         return new Traffic(System.nanoTime());
     }
 
-    /// Runs so many commands, and more that frame them.
+    /// Sends `commands` random writes, plus SELECTs and occasional transactions between the batches.
     void run(Server server, int commands) {
         try (Jedis client = server.client()) {
             int left = commands;
@@ -80,7 +80,7 @@ final class Traffic {
             case 6 -> pipeline.del(key());
             case 7 -> pipeline.incrBy("counter:" + random.nextInt(10), random.nextInt(1000));
             case 8 -> pipeline.incrByFloat("fraction:" + random.nextInt(10), random.nextInt(1000) / 8.0);
-            // Far enough away that nothing expires while two servers are compared.
+            // The TTLs are long enough that no key expires while two servers are compared.
             case 9 -> pipeline.set(key(), value(), SetParams.setParams().ex(1000 + random.nextInt(100000)));
             case 10 -> pipeline.expire(key(), 1000 + random.nextInt(100000));
             case 11 -> pipeline.persist(key());

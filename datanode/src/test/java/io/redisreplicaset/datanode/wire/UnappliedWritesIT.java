@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// A master's write that its replica can't apply: nodes of other releases, or other settings, in one set.
+/// Tests writes that a replica cannot apply because its release or settings differ from the master's.
 final class UnappliedWritesIT {
     private static final String TWO_MEGABYTES = "x".repeat(2 * 1024 * 1024);
 
@@ -58,7 +58,7 @@ final class UnappliedWritesIT {
             assertThat(client.say("WAIT", "1", "30000")).isEqualTo("1");
             client.say("SELECT", "9");
             client.say("SET", "only-here", "value");
-            // By then a copy has been begun, and has failed.
+            // This log line means that a full sync has started and failed.
             replica.process().awaitLog("reconnecting to MASTER in");
 
             set.node(0).process().signal("KILL");
@@ -79,14 +79,14 @@ final class UnappliedWritesIT {
             client.say("SELECT", "9");
             client.say("SET", "only-here", "value");
             set.node(1).await("intact", "0");
-            // Its copies fail as well, for as long as there is something in the way.
+            // Full syncs also fail as long as database 9 has a key.
             set.node(1).process().awaitLog("reconnecting to MASTER in");
             client.say("DEL", "only-here");
             set.node(1).await("synced", "1");
             set.node(1).await("intact", "1");
             assertThat(set.node(1).process().digest())
                     .isEqualTo(set.node(0).process().digest());
-            // It is remembered for a while: the next one like it may come at any time.
+            // The error stays in the status for a while, because it can recur at any time.
             assertThat(set.node(1).status("upstreamError")).isNotEmpty();
         }
     }
@@ -115,7 +115,7 @@ final class UnappliedWritesIT {
             client.say("SELECT", "9");
             client.say("SET", "only-here", "value");
             client.say("EXEC");
-            // By then the replica had counted to 2: it copies everything, or the next try would count to 3.
+            // The replica has already applied the INCR. It needs a full sync, or a retry would increment to 3.
             set.node(1).await("intact", "0");
             client.say("DEL", "only-here");
             set.node(1).await("synced", "1");
@@ -135,7 +135,7 @@ final class UnappliedWritesIT {
             assertThat(client.say("WAIT", "1", "5000")).isEqualTo("1");
             client.say("SELECT", "9");
             client.say("SET", "only-here", "value");
-            // It is let go: it must not take itself for a replica that has everything.
+            // The downstream replica is disconnected, so that it does not consider itself synced.
             last.await("synced", "0");
             try (Wire reader = last.client()) {
                 assertThat(reader.say("GET", "key")).isEqualTo("value");
@@ -200,7 +200,7 @@ final class UnappliedWritesIT {
         }
     }
 
-    /// A command of a later release, as far as the replicas can tell.
+    /// Replicates an unknown command, as a master of a later release might.
     private static void replicateNews(Jedis master) {
         master.sendCommand(() -> SafeEncoder.encode("DEBUG"), "REPLICATE", "NEWS", "key", "value");
     }

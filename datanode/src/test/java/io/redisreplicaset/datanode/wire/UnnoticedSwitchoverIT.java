@@ -34,8 +34,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPool;
 import redis.clients.jedis.Transaction;
 
-/// Applications with the libraries that they have, and no retries of their own, while the master changes as planned.
-@SuppressWarnings("deprecation") // JedisPool is what applications have
+/// Tests switchovers under applications that use stock Jedis and Lettuce and have no retry logic.
+@SuppressWarnings("deprecation") // applications still use JedisPool
 final class UnnoticedSwitchoverIT {
     private static final int SWITCHOVERS = 10;
     private static final int PIPELINE = 16;
@@ -49,7 +49,7 @@ final class UnnoticedSwitchoverIT {
     @TempDir
     Path directory = Path.of("");
 
-    /// The port that new connections are led to.
+    /// The port to which the simulated Service routes new connections.
     private volatile int service;
 
     private HostAndPort behindTheService(HostAndPort asked) {
@@ -64,7 +64,7 @@ final class UnnoticedSwitchoverIT {
     }
 
     private Doors set(String... more) throws IOException {
-        // A busy machine keeps heartbeats and acks waiting: no write is to be refused for that.
+        // Use long timeouts, so that late heartbeats and acks on a busy machine cause no rejected writes.
         Stream<String> patient = Stream.of(
                 "--replicaset-durability=quorum",
                 "--replicaset-isolation-timeout=30000",
@@ -183,7 +183,8 @@ final class UnnoticedSwitchoverIT {
         }
     }
 
-    /// Its connections end with it. Who is told of that has not lost a write, and who asks again doubles none.
+    /// The old master's connections close when it exits. A client that sees the error has lost no write, and a
+    /// client that resends duplicates none.
     @Test
     void the_end_of_the_old_master_costs_a_pool_one_error_and_none_if_it_tests()
             throws IOException, InterruptedException {

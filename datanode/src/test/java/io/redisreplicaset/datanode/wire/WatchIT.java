@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// REPLICASET WATCH: whoever coordinates hears of every change, and of silence within a second.
+/// Tests REPLICASET WATCH: the coordinator gets a push for every change, and at least one per second.
 final class WatchIT {
     @TempDir
     Path directory = Path.of("");
@@ -66,7 +66,7 @@ final class WatchIT {
         try (MemberSet set = MemberSet.start(directory, 1);
                 Wire watch = watching(set.node(0))) {
             int inTime = 0;
-            // Now and then a busy machine may be late; three in a row are no chance.
+            // A busy machine can delay single pushes, so require only three timely pushes in a row.
             for (int i = 0; i < 20 && inTime < 3; i++) {
                 Optional<Push> heard = watch.poll(Duration.ofMillis(1500)).map(WatchIT::push);
                 heard.ifPresent(push -> assertThat(push.event).isEqualTo("alive"));
@@ -95,7 +95,7 @@ final class WatchIT {
                 Wire master = watching(set.node(0));
                 Wire replica = watching(set.node(1))) {
             set.elect(1, 0);
-            // It is fenced at once, and tells of the promise when that is on its disk.
+            // The node is fenced immediately, but reports the promise only once it is on disk.
             Push fenced = awaitEvent(master, "role");
             assertThat(fenced.status("role")).isEqualTo("fenced");
             Push promised = fenced.status("promisedEpoch").equals("0") ? awaitEvent(master, "role") : fenced;
@@ -140,7 +140,7 @@ final class WatchIT {
             client.say("SET", "key", "value");
             set.node(0).fence(2, MemberSet.COORDINATOR);
             assertThat(client.isClosedWithin(Duration.ofSeconds(5))).isTrue();
-            // Passing over what was pushed before: the first fencing, and signs of life of the time as a master.
+            // Skip the earlier pushes: the first fencing, and the `alive` events sent as master.
             awaitRole(watch, "master");
             awaitRole(watch, "fenced");
             assertThat(awaitEvent(watch, "alive").status("role")).isEqualTo("fenced");
@@ -157,7 +157,7 @@ final class WatchIT {
                 client.say("SET", "key", "value");
                 set.node(0).process().signal("TERM");
                 assertThat(awaitEvent(watch, "shutdown").status("shuttingDown")).isEqualTo("1");
-                // It serves until then.
+                // The master keeps serving until it is replaced.
                 assertThat(client.say("SET", "key", "other")).isEqualTo("OK");
                 set.relieve(set.node(0), 2, 1);
                 assertThat(set.node(0).process().exitCode()).isZero();

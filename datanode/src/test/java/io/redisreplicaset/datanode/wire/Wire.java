@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// A bare connection: what is sent and what comes back, byte for byte and reply for reply.
+/// A raw RESP connection that gives tests access to the exact bytes and to individual replies.
 public final class Wire implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int MAX_REPLY_BYTES = 256 * 1024 * 1024;
@@ -70,7 +70,7 @@ public final class Wire implements AutoCloseable {
         return send(words).read();
     }
 
-    /// The reply as text: an error begins with `-`, so that it can't be taken for anything else.
+    /// Sends a command and returns the reply as text. An error is prefixed with `-` to distinguish it.
     public String say(String... words) {
         return shown(call(words));
     }
@@ -87,9 +87,9 @@ public final class Wire implements AutoCloseable {
         return (reply instanceof RespValue.Failure ? "-" : "") + reply.asText();
     }
 
-    /// The next reply; empty if none comes in that time.
+    /// Returns the next reply, or empty on timeout.
     ///
-    /// @throws AssertionError the connection was closed instead
+    /// @throws AssertionError if the connection closes first
     public Optional<RespValue> poll(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         RespValue reply = replies.next();
@@ -108,7 +108,7 @@ public final class Wire implements AutoCloseable {
         return Optional.of(reply);
     }
 
-    /// @return how many bytes came; 0 for none in time, -1 if the connection is closed
+    /// @return the number of bytes read: 0 on timeout, -1 if the connection is closed
     private int readSome(long millis) {
         try {
             socket.setSoTimeout((int) millis);
@@ -120,7 +120,7 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    /// Whether the other side closes the connection within that time; what it says before is passed over.
+    /// Whether the server closes the connection before the timeout. Discards any data received.
     public boolean isClosedWithin(Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         long left = patience.toMillis();
@@ -133,7 +133,7 @@ public final class Wire implements AutoCloseable {
         return false;
     }
 
-    /// All that comes until the connection is closed, or nothing has come for that long. A close is told by `(closed)`.
+    /// Reads until the connection closes or is idle for `silence`. Appends `(closed)` if it closed.
     public String everythingWithin(Duration silence) {
         StringBuilder all = new StringBuilder(new String(replies.drain(), StandardCharsets.ISO_8859_1));
         int count = readSome(silence.toMillis());
@@ -144,7 +144,7 @@ public final class Wire implements AutoCloseable {
         return count < 0 ? all + "(closed)" : all.toString();
     }
 
-    /// Exactly so many bytes, as they come: behind a handshake there are no replies.
+    /// Reads exactly `count` raw bytes, for the data after a replication handshake, which is not made of replies.
     public byte[] readBytes(int count) {
         byte[] all = replies.drain();
         while (all.length < count) {

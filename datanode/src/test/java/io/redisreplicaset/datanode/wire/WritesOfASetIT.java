@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// When a master of a set takes writes, holds them, and refuses them.
+/// Tests when the master of a set accepts, holds and rejects writes.
 final class WritesOfASetIT {
     @TempDir
     Path directory = Path.of("");
@@ -31,7 +31,7 @@ final class WritesOfASetIT {
                 assertThat(client.say("GET", "key")).startsWith("-MASTERDOWN ");
                 assertThat(client.say("PING")).isEqualTo("PONG");
                 assertThat(subscriber.isClosedWithin(Duration.ofSeconds(30))).isTrue();
-                // One of two is enough: with itself that is a majority.
+                // One replica and the master form a majority.
                 set.node(1).process().signal("CONT");
                 set.node(0).await("writesOpen", "1");
                 assertThat(client.say("SET", "key", "3")).isEqualTo("OK");
@@ -51,7 +51,7 @@ final class WritesOfASetIT {
                 client.send("SET", "key", "late");
                 set.node(1).process().signal("STOP");
                 set.node(2).process().signal("STOP");
-                // Nothing comes for longer than the isolation timeout.
+                // Keep the master stopped for longer than the isolation timeout.
                 assertThat(client.poll(Duration.ofMillis(700))).isEmpty();
                 set.node(0).process().signal("CONT");
                 assertThat(client.readText()).startsWith("-NOREPLICAS");
@@ -80,7 +80,7 @@ final class WritesOfASetIT {
                 assertThat(writer.readText()).isEqualTo("OK");
                 assertThat(writer.readText()).isEqualTo("2");
 
-                // It ends by itself.
+                // The pause expires by itself.
                 long began = System.nanoTime();
                 set.node(0).pause(200);
                 assertThat(writer.say("SET", "key", "3")).isEqualTo("OK");
@@ -101,7 +101,7 @@ final class WritesOfASetIT {
             try (Wire client = set.node(1).client()) {
                 assertThat(client.say("SET", "key", "1"))
                         .isEqualTo("-READONLY You can't write against a read only replica.");
-                // Its data is the set's.
+                // A replica cannot be made writable, because its data must match the set's.
                 assertThat(client.say("CONFIG", "SET", "replica-read-only", "no"))
                         .contains("a member of a set");
                 assertThat(client.say("FAILOVER")).startsWith("-ERR").contains("redisreplicaset.io/switchover-to");

@@ -1,4 +1,4 @@
-/// The node as others see it: a process, its connections, its log. Nothing in here knows what is inside.
+/// Black-box tests of a data node. They use only its process, its connections and its log.
 @NullMarked
 package io.redisreplicaset.datanode.wire;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A real API server takes the committed CRD, and says about every spec what [SpecRules] says.
+/// A real API server must accept the committed CRD and agree with [SpecRules] on every spec.
 final class ApiServerIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAMESPACE = "default";
@@ -186,7 +186,7 @@ final class ApiServerIT {
         return client().resource(JSON.convertValue(set, GenericKubernetesResource.class));
     }
 
-    /// What the API server said against it, or nothing.
+    /// Returns the API server's error message, or an empty string if the request succeeds.
     private static String refusal(Runnable request) {
         KubernetesClientException refusal = catchThrowableOfType(KubernetesClientException.class, request::run);
         return refusal == null ? "" : String.valueOf(refusal.getMessage());

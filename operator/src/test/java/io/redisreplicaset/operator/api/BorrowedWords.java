@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.api;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What `kubectl explain` says about the fields of Kubernetes' own types, whose Java classes carry no descriptions.
+/// The `kubectl explain` descriptions for fields of embedded Kubernetes types, whose Java classes have none.
 final class BorrowedWords {
     private static final Map<String, String> WORDS = Map.ofEntries(
             Map.entry("nodeAffinity", "Which Kubernetes nodes suit, by their labels."),

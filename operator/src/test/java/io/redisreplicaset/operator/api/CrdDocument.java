@@ -13,11 +13,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// The CustomResourceDefinition of the model, as a tree and as the text of its file.
+/// Generates the CRD from the model classes, as a JSON tree and as YAML text.
 final class CrdDocument {
     static final String PATH = "crds/redisreplicasets.redisreplicaset.io.yaml";
 
-    /// Helm packs only what lies in the chart's own folder.
+    /// The chart's copy of the CRD. Helm packages only files inside the chart directory.
     static final String CHART_PATH = "charts/redisreplicaset-operator/files/redisreplicasets.redisreplicaset.io.yaml";
 
     private static final String HEAD = """

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The committed CRD is that of the model, and it is a good one.
+/// Checks that the committed CRD matches the model classes and follows the schema conventions.
 final class CrdDriftTest {
     private final ObjectNode crd = CrdDocument.generate();
     private final Map<String, JsonNode> fields = fields();
@@ -122,7 +122,7 @@ final class CrdDriftTest {
                 .doesNotHaveDuplicates());
     }
 
-    /// What an API server does to an object that has none of these fields.
+    /// Applies the schema's defaults to missing fields, as the API server does.
     private static void fillIn(JsonNode schema, ObjectNode object) {
         for (var property : schema.path("properties").properties()) {
             JsonNode fallback = property.getValue().get("default");

@@ -18,17 +18,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What the generator leaves undone: it sorts the columns, writes bounds as `9.0`, knows no integer formats and no list
-/// types, and has no words and no bounds for the types that are borrowed from Kubernetes.
+/// Fixes the CRD generator's output. The generator reorders printer columns, writes bounds as `9.0`, omits integer
+/// formats and list types, and gives embedded Kubernetes types no descriptions or bounds.
 final class CrdPolish {
     private static final String DESCRIPTION =
             "A set of data nodes that hold the same data: one master, and the replicas that follow it.";
 
-    /// Lists whose elements have an identity, so that two writers do not overwrite one another's elements.
+    /// The key field of each map-type list, so that two writers do not overwrite each other's elements.
     private static final Map<String, String> LIST_KEYS =
             Map.of("conditions", "type", "nodes", "name", "members", "nodeId", "users", "name");
 
-    /// Those of `spec.podTemplate` in which a name stands once.
+    /// The lists in `spec.podTemplate` whose elements are unique by name.
     private static final Set<String> NAMED_LISTS = Set.of("containers", "initContainers", "volumes", "env");
 
     private static final int BORROWED_ITEMS = 64;
@@ -50,7 +50,7 @@ final class CrdPolish {
         ownedKeys((ArrayNode) properties.at("/spec/x-kubernetes-validations"));
         schema((ObjectNode) properties.get("status"), RedisReplicaSetStatus.class);
         describe((ObjectNode) properties.get("status"), "What the operator knows and remembers.");
-        // kstatus takes an object without any status for ready.
+        // Default the status, because kstatus treats an object without one as ready.
         ((ObjectNode) properties.get("status")).putObject("default").put("observedGeneration", 0);
         return crd;
     }
@@ -88,7 +88,8 @@ final class CrdPolish {
                 .put("x-kubernetes-preserve-unknown-fields", true);
     }
 
-    /// One rule a key, because no rule can iterate over [ConfigKeys#MAP_CEL]. The refusal names the key.
+    /// Adds one CEL rule per operator-owned key, because a rule cannot iterate over [ConfigKeys#MAP_CEL]. The error
+    /// names the key.
     private static void ownedKeys(ArrayNode rules) {
         Set<String> keys = new TreeSet<>(ConfigKeys.OWNED);
         Directives.all().keySet().stream().filter(ConfigKeys::isOwned).forEach(keys::add);
@@ -107,8 +108,8 @@ final class CrdPolish {
             bound(schema);
         }
         if (schema.path("default").isObject()) {
-            // The generator writes Java's zeros here, which would hide the defaults of the fields; and an API server
-            // judges this value by the rules as it stands, so it has to be whole.
+            // The generator writes Java zero values here, which would hide the field defaults. The API server validates
+            // this default as written, so it must be complete.
             ObjectNode whole = schema.putObject("default");
             schema.path("properties").properties().stream()
                     .filter(property -> property.getValue().has("default"))
@@ -163,7 +164,7 @@ final class CrdPolish {
         }
     }
 
-    /// Bounds that no rule depends on; they keep a mistake from filling the store.
+    /// Adds size limits that no validation rule needs. They keep a mistake from filling etcd.
     private static void bound(ObjectNode schema) {
         switch (schema.path("type").asText()) {
             case "array" -> {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The page that lists every field, made from the CRD.
+/// Generates the field reference page from the CRD.
 final class CrdReference {
     private static final String HEAD = """
             # RedisReplicaSet reference
@@ -17,7 +17,7 @@ final class CrdReference {
             `kubectl explain rrs.spec` shows the same descriptions.
             """;
 
-    /// Their fields are those of a pod, and Kubernetes' own documentation has them.
+    /// Fields with standard pod types. Their subfields are omitted, because Kubernetes documents them.
     private static final Set<String> AS_IN_A_POD = Set.of(
             "spec.affinity",
             "spec.tolerations",
@@ -46,7 +46,7 @@ final class CrdReference {
         return page.toString();
     }
 
-    /// The end of the page.
+    /// Returns the page's last section, on RedisReplicaSetBackup.
     static String ofBackups(JsonNode crd) {
         StringBuilder page = new StringBuilder(
                 "\n# RedisReplicaSetBackup reference\n\nShort name `rrsbackup`. See [backup-restore.md](backup-restore.md).\n\n");

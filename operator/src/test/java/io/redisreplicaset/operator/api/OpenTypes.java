@@ -15,8 +15,8 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.Map;
 import java.util.Set;
 
-/// The parts of a pod of which the schema names only the fields that our rules read, and keeps the others as they are
-/// written. Whole, they would be thousands of lines that are behind with each release of Kubernetes.
+/// Pod types for which the schema declares only the fields that the validation rules read, and preserves unknown
+/// fields. Their full schemas would be thousands of lines and go out of date with each Kubernetes release.
 final class OpenTypes {
     private static final Map<Class<?>, Map<String, String>> FIELDS = Map.ofEntries(
             Map.entry(
@@ -76,7 +76,7 @@ final class OpenTypes {
 
     private OpenTypes() {}
 
-    /// Leaves the schema of any other type as it is.
+    /// Reduces the schema of a type in `FIELDS` to the listed fields. Leaves other types unchanged.
     static void cut(ObjectNode schema, Class<?> type) {
         Map<String, String> fields = FIELDS.get(type);
         if (fields == null) {

@@ -27,7 +27,7 @@ final class OperationsPageTest {
                 .mustEndWithTable("| reason | type | meaning |\n|---|---|---|\n", rows, OperationsPageTest.class);
     }
 
-    /// People set alerts by the page: one for an event that never comes would never fire.
+    /// Users base alerts on the documented reasons, and an alert on an unused reason would never fire.
     @Test
     void every_reason_is_used_by_the_program() throws IOException {
         StringBuilder sources = new StringBuilder();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a release took from its users is still taken, and means the same. Fields and values may be added.
+/// Every spec that a release accepted must stay valid and keep its meaning. Fields and values may be added.
 final class ReleasedApiTest {
     private static final String FIELDS = "fields.tsv";
     private static final String SPECS = "specs.tsv";
@@ -89,7 +89,7 @@ final class ReleasedApiTest {
         return PodRevision.of(SpecYaml.spec(spec), "image");
     }
 
-    /// The samples, and all that the tests of the rules hold to be valid.
+    /// Returns the specs of the samples and of all valid cases in the validation tests.
     private static Stream<String> specs() throws IOException {
         Stream<JsonNode> samples = documents("config/samples", "*.yaml").stream()
                 .filter(sample -> sample.path("kind").asText().equals("RedisReplicaSet"));

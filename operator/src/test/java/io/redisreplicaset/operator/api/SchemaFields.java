@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The schema of a CRD as a list of its fields, each with what is said of that field alone.
+/// Flattens a CRD schema into its fields, each with only its own constraints.
 final class SchemaFields {
     private static final List<String> FIXED = List.of("type", "default", "x-kubernetes-list-type");
     private static final List<String> UPPER = List.of("maximum", "maxLength", "maxItems", "maxProperties");
@@ -15,7 +15,7 @@ final class SchemaFields {
 
     private SchemaFields() {}
 
-    /// By paths such as `RedisReplicaSet/v1alpha1.spec.replicas`.
+    /// Returns the fields, keyed by paths such as `RedisReplicaSet/v1alpha1.spec.replicas`.
     static Map<String, JsonNode> of(JsonNode crd) {
         Map<String, JsonNode> fields = new TreeMap<>();
         for (JsonNode version : crd.at("/spec/versions")) {
@@ -37,7 +37,7 @@ final class SchemaFields {
         }
     }
 
-    /// The keywords by which a value that was good then is refused now, or means something else.
+    /// Returns the schema keywords that now reject a previously valid value or change its meaning.
     static List<String> narrowed(JsonNode then, JsonNode today) {
         JsonNode now = takesAnyType(today) && then.path("type").asText().equals("string") ? forStrings(today) : today;
         List<String> words = new ArrayList<>();
@@ -58,7 +58,7 @@ final class SchemaFields {
                 && field.path("x-kubernetes-preserve-unknown-fields").asBoolean();
     }
 
-    /// What a field without a type demands of a string.
+    /// Returns the constraints of an untyped field that apply to strings.
     private static JsonNode forStrings(JsonNode field) {
         return field.<ObjectNode>deepCopy().put("type", "string").remove(List.of("maxItems", "maxProperties"));
     }

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/// The specs under `src/test/resources/specs`, about which `SpecRules` and a real API server must say the same.
+/// The specs under `src/test/resources/specs`, on which `SpecRules` and a real API server must agree.
 final class SpecCases {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Pattern REPEAT = Pattern.compile("\\$\\{repeat:(\\d+)}");
 
     private SpecCases() {}
 
-    /// @param field what a refusal must name, or null where the spec is valid
+    /// @param field the field that the error must name, or null if the spec is valid
     record Case(
             String title,
             String setName,

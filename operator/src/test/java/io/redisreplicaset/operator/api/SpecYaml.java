@@ -8,14 +8,14 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.NullMarked;
 
-/// Sets for tests, as a user writes them.
+/// Builds RedisReplicaSet objects for tests from YAML.
 @NullMarked
 public final class SpecYaml {
     private static final ObjectMapper YAML = new YAMLMapper();
 
     private SpecYaml() {}
 
-    /// A set that the API server has stored: `name` in the namespace `shop`, with this spec.
+    /// Returns a set as the API server would store it, in the namespace `shop`.
     public static RedisReplicaSet set(String name, String spec) {
         RedisReplicaSet set = new RedisReplicaSet();
         set.setMetadata(new ObjectMetaBuilder()

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The real client, informers and framework through an outage of the API server. Where in a plan it may come is
-/// enumerated by the simulation's `EveryStepSimTest`. `-Doutage.seconds=60` is the long form.
+/// Tests the real client, informers and operator framework during an API server outage. The simulation's
+/// `EveryStepSimTest` covers an outage at each step of a plan. Use `-Doutage.seconds=60` for a long outage.
 final class ApiOutageIT {
     private static final String NAMESPACE = "outage";
     private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage.seconds", 2));

@@ -19,9 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/// One client's way to the API server, which can be cut. Afterwards its watch of the sets has expired, as watches of a
-/// busy cluster do in minutes: it asks for a version from before the CRD, until the client lists anew. (Of the other
-/// kinds a young API server has forgotten nothing.)
+/// A TCP proxy between one client and the API server that can simulate an outage. After the outage the client's watch
+/// on the sets has expired, as happens within minutes in a busy cluster: watch requests are rewritten to a
+/// resourceVersion older than the CRD until the client relists. (For other kinds, a new API server still has the whole
+/// history.)
 @NullMarked
 final class ApiPath implements Interceptor, AutoCloseable {
     private final Config real;
@@ -54,7 +55,7 @@ final class ApiPath implements Interceptor, AutoCloseable {
 
     synchronized void cut() throws IOException {
         isCut = true;
-        // Already now: a watch request that is built during the cut may be the one that gets through after it.
+        // Expire the watch now: a request that is built during the outage may be the first to succeed after it.
         hasExpired = true;
         for (Socket socket : sockets) {
             socket.close();
@@ -68,7 +69,7 @@ final class ApiPath implements Interceptor, AutoCloseable {
         silenced.addAll(sockets);
     }
 
-    /// Makes requests for these paths hang until this is closed.
+    /// Makes requests for the matching paths hang until this proxy is closed.
     void hang(Predicate<String> paths) {
         hangs = paths;
     }
@@ -86,7 +87,7 @@ final class ApiPath implements Interceptor, AutoCloseable {
         isCut = false;
     }
 
-    /// From [#cut] until the sets are listed.
+    /// Whether the watch is expired: true from [#cut] until the client relists the sets.
     boolean hasExpired() {
         return hasExpired;
     }
@@ -146,11 +147,11 @@ final class ApiPath implements Interceptor, AutoCloseable {
                 }
             }
             if (silenced.contains(from)) {
-                // Nor does the close arrive.
+                // A silenced connection does not forward the close either.
                 closed.join();
             }
         } catch (IOException ended) {
-            // Both sides see that it is closed.
+            // Both sockets are closed, so both sides see the disconnect.
         }
     }
 

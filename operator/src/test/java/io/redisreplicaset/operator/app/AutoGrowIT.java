@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// From a real file system that fills, by way of a real node's report, to the claim in a real API server.
+/// Tests volume auto-grow end to end: a real file system fills, a real node reports it, and the PVC in a real API
+/// server is expanded.
 final class AutoGrowIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

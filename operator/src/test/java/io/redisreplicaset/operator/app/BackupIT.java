@@ -70,7 +70,7 @@ final class BackupIT {
                 restore(store, backup);
                 assertThat(digests(copy)).containsExactly(digest, digest);
 
-                // It has saved nothing, so it starts with the backup again, and must take a copy all the same.
+                // The node has saved nothing, so it restarts from the backup and must still do a full sync.
                 kubelet.kill("cache-0");
                 await().atMost(PATIENCE).until(() -> copy.reasons().contains("NodeRestarted"));
                 copy.awaitRunning();
@@ -81,7 +81,7 @@ final class BackupIT {
         }
     }
 
-    /// With two operators, and with room for one backup.
+    /// Takes two backups with two operators running and a retention of one backup.
     private BackupStatus backUpTwice(FakeKubelet kubelet, String store) throws IOException {
         try (OperatorProcess _ = operator("two")) {
             original.patch("{backup: {schedule: '0 0 29 2 *', keep: 1, store: " + store + "}}");
@@ -115,7 +115,7 @@ final class BackupIT {
         return status;
     }
 
-    /// After a try with another checksum.
+    /// Restores the backup, after a first attempt with a wrong checksum.
     private void restore(String store, BackupStatus backup) {
         copy.create("{replicas: 2, bootstrap: {fromBackup: {store: " + store + ", path: " + backup.path() + ", sha256: "
                 + "a".repeat(64) + "}}}");

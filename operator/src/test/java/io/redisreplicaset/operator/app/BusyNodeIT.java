@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A real data node that is stuck in a command for good, under a real API server.
+/// Tests a real data node that is permanently stuck in a command, with a real API server.
 final class BusyNodeIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

@@ -16,7 +16,7 @@ import io.redisreplicaset.operator.api.RedisReplicaSetBackup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// The definition of the resource, as this repository ships it.
+/// Reads and installs the CRDs that are committed in this repository.
 final class CommittedCrd {
     private CommittedCrd() {}
 
@@ -32,7 +32,7 @@ final class CommittedCrd {
         }
     }
 
-    /// As an old API server would take it, or one whose rules came later.
+    /// Returns the CRD without CEL rules, to simulate an old API server or rules that were added later.
     static JsonNode withoutRules() {
         JsonNode crd = read();
         for (JsonNode parent : crd.findParents("x-kubernetes-validations")) {
@@ -41,7 +41,7 @@ final class CommittedCrd {
         return crd;
     }
 
-    /// That of backups comes with it: an operator does not start without.
+    /// Installs `crd` and the backup CRD, without which the operator does not start.
     static void apply(KubernetesClient client, JsonNode crd) {
         apply(client, crd, RedisReplicaSet.class);
         apply(client, read("redisreplicasetbackups"), RedisReplicaSetBackup.class);

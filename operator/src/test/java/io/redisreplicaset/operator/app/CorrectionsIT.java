@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A user corrects mistakes, against a real API server. The test stands in for the controllers of PVCs.
+/// Tests correcting mistakes in a set, against a real API server. The test acts as the PVC controllers.
 final class CorrectionsIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

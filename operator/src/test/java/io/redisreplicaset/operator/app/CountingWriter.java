@@ -9,9 +9,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// An application that increments a counter wherever the master is, and goes on after errors. A write whose reply was
-/// lost may have counted, so a number may be left out; but one that comes again shows an acknowledged write that is
-/// gone.
+/// A client that increments a counter on the current master and continues after errors. A skipped number is allowed,
+/// because a write whose reply was lost may have been applied. A repeated number means that an acknowledged write was
+/// lost.
 final class CountingWriter implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(20);
 
@@ -20,7 +20,7 @@ final class CountingWriter implements AutoCloseable {
     private volatile String loss = "";
     private volatile boolean isOver;
 
-    /// @param increment gives the reply to one INCR
+    /// @param increment sends one INCR and returns its reply
     CountingWriter(Callable<String> increment) {
         thread = Thread.ofPlatform().name("counter").start(() -> {
             while (!isOver) {
@@ -42,7 +42,7 @@ final class CountingWriter implements AutoCloseable {
         }
     }
 
-    /// Waits for one more acknowledged write.
+    /// Waits for one more acknowledged write, then asserts that no acknowledged write was lost.
     void assertNoneIsLost() {
         long before = highest.get();
         await().atMost(PATIENCE).until(() -> highest.get() != before);

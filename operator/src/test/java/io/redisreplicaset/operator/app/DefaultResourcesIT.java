@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a set without `spec.resources` gets. Real API server, real data nodes.
+/// Tests the defaults of a set without `spec.resources`, with a real API server and real data nodes.
 final class DefaultResourcesIT {
     @RegisterExtension
     static final ApiServer SERVER = new ApiServer();

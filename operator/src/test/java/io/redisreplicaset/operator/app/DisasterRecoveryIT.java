@@ -59,7 +59,7 @@ final class DisasterRecoveryIT {
     private static final String HOME = "recovery-home";
     private static final String ELSEWHERE = "recovery-elsewhere";
 
-    /// No kubelet runs its pods.
+    /// A namespace in which no kubelet runs the pods.
     private static final String DRY = "recovery-dry";
 
     private static final String VOLUMES = "persistence: {enabled: true, size: 1Gi}";
@@ -116,7 +116,8 @@ final class DisasterRecoveryIT {
         kubelet.close();
     }
 
-    /// All combinations. Those without the UID come first, so that the others meet sets with an inherited identity.
+    /// Returns all combinations of losses. Those that lose the UID come first, so that the others run on sets with
+    /// an inherited identity.
     private static Stream<Set<Lost>> losses() {
         return IntStream.iterate((1 << Lost.values().length) - 1, bits -> bits >= 0, bits -> bits - 1)
                 .mapToObj(bits -> Arrays.stream(Lost.values())
@@ -157,7 +158,7 @@ final class DisasterRecoveryIT {
         return lost.contains(Lost.UID) && !lost.contains(Lost.OWNERS);
     }
 
-    /// The set is paused meanwhile, so that the operator sees all losses at once.
+    /// Applies the losses while the set is paused, so that the operator sees them all at once.
     private static void lose(OperatedSet set, Set<Lost> lost) {
         set.patch("{paused: true}");
         await().atMost(PATIENCE).until(() -> set.status().phase() == Phase.PAUSED);
@@ -211,7 +212,8 @@ final class DisasterRecoveryIT {
                 }));
     }
 
-    /// Data nodes run with and without the status. In the other cases the new pod's identity stands for them.
+    /// Runs the data nodes of the copied sets. Only two cases do this, one with and one without the status; the
+    /// others only check the new pod's identity.
     private static void runTheCopies() throws IOException {
         Path disks = Files.createTempDirectory(directory, ELSEWHERE);
         copyVolume(directory.resolve(HOME).resolve("vault-0"), disks.resolve("vault-0"));
@@ -327,7 +329,8 @@ final class DisasterRecoveryIT {
         await().atMost(PATIENCE).until(() -> pod(set) != null);
     }
 
-    /// As in a new cluster, whose operator has another default image. Velero fills only the volumes of its own pods.
+    /// Simulates a restore into a new cluster whose operator has another default image. Velero restores volume data
+    /// only into the pods that it created.
     @Test
     void an_outdated_pod_is_left_alone_until_velero_has_filled_its_volume() {
         OperatedSet set = new OperatedSet(client(), DRY, "filling");
@@ -463,7 +466,7 @@ final class DisasterRecoveryIT {
         });
     }
 
-    /// As an application: at the address and with the password that the set publishes.
+    /// Connects as an application would, with the address and password that the set publishes.
     private static Jedis connect(OperatedSet set) {
         return new Jedis(
                 new HostAndPort(endpoints(set).getFirst().getAddresses().getFirst(), NodePorts.MASTER),
