@@ -88,9 +88,9 @@ final class PausingStateTest {
         assertThat(StepUnderTest.of(set).all(Action.Pause.class)).hasSize(1);
     }
 
-    /// Node 2 is far behind for so long, and close from then on.
+    /// Keeps node 2 far behind the master for `time`, then lets it nearly catch up.
     ///
-    /// @return what the coordinator remembers by then
+    /// @return the coordinator's state at the end of `time`
     private static CoordinatorState comesCloseAfter(SetSketch set, Duration time) {
         set.node(0).offset = 50_000_000;
         passes(set, time);

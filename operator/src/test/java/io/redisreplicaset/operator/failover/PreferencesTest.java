@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// No preference costs the set its master, its writes or a voter.
+/// Placement preferences such as replica priority never cost the set its master, its writes or a voter.
 final class PreferencesTest {
     private static Optional<String> switchoverTarget(SetSketch set) {
         return StepUnderTest.of(set)

@@ -13,7 +13,7 @@ import io.redisreplicaset.operator.topology.SetSketch;
 import io.redisreplicaset.operator.topology.StorageKind;
 import org.junit.jupiter.api.Test;
 
-/// The first election of a set whose first volume is the copy of a replica's, taken while that one ran.
+/// The first election of a set whose first volume was restored from a VolumeSnapshot of a running replica.
 final class RestoredVolumeTest {
     private final SetSketch set = SetSketch.justMade(3);
 

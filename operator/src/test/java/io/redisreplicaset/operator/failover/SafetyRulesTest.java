@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// A step that breaks a rule is never carried out, whoever made it.
+/// A failover step that breaks a safety rule is never executed, whichever state produced it.
 final class SafetyRulesTest {
     private final SetSketch set = SetSketch.running(3);
     private final List<String> disks = List.of("disk-0", "disk-1", "disk-2");

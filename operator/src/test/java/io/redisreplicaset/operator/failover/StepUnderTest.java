@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One step of the machine on a sketch, and questions about it.
+/// Runs one step of the failover state machine on a `SetSketch` and exposes the result to assertions.
 record StepUnderTest(FailoverStep step) {
-    /// By the coordinator of the tests, which has been watching for an hour.
+    /// Runs the step as a coordinator that has been observing the set for an hour.
     static StepUnderTest of(SetSketch set) {
         return of(set, watching(set));
     }
@@ -22,7 +22,7 @@ record StepUnderTest(FailoverStep step) {
         return new StepUnderTest(FailoverMachine.step(set.view(), memory));
     }
 
-    /// A memory that knows the set as it is since an hour.
+    /// The state of a coordinator that first observed the set's current record an hour ago.
     static CoordinatorState watching(SetSketch set) {
         Instant before = SetSketch.NOW.minusSeconds(3_600);
         return CoordinatorState.fresh(SetSketch.COORDINATOR, before).observing(set.record, before);
@@ -32,7 +32,7 @@ record StepUnderTest(FailoverStep step) {
         return step.actions().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /// Everything but events and waits.
+    /// All actions of the step except events and waits.
     List<Action> deeds() {
         return step.actions().stream()
                 .filter(action -> !(action instanceof Action.Emit) && !(action instanceof Action.WaitUntil))
@@ -70,7 +70,7 @@ record StepUnderTest(FailoverStep step) {
                 .toList();
     }
 
-    /// The earliest moment at which it wants to be asked again.
+    /// The earliest time at which the state machine asks to run again.
     Instant wakesAt() {
         return all(Action.WaitUntil.class).stream()
                 .map(Action.WaitUntil::at)

@@ -296,7 +296,7 @@ final class ChartTest {
                     JsonNode container = container(Manifests.ofChart(pair[0]), pair[1]);
                     String[] arguments = texts(container.path("args")).toArray(String[]::new);
 
-                    // It throws at the first word that it does not know.
+                    // The parser throws at the first unknown argument.
                     assertThat(RrsMain.line().parseArgs(arguments).hasSubcommand())
                             .isTrue();
                 }));

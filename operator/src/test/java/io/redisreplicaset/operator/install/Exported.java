@@ -10,9 +10,10 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The metrics that were scraped, with their labels and values; and what a PromQL query wants beyond them.
+/// Holds scraped metrics with their labels and label values, and finds those that a PromQL query uses but that are
+/// missing.
 final class Exported {
-    /// A name with its braces. Not a function, a number's unit or a variable of Grafana.
+    /// Matches a metric name with its label matchers, but not a function, a duration unit or a Grafana variable.
     private static final Pattern SELECTOR = Pattern.compile("(?<![\\w$.])([a-zA-Z_]\\w*+)(?!\\s*\\()(?:\\{([^}]*)})?");
 
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(?:=~|!=|!~|=)\"([^\"]*)\"");
@@ -22,7 +23,7 @@ final class Exported {
 
     private final Map<String, Map<String, Set<String>>> metrics = new HashMap<>();
 
-    /// @param targetLabels what Prometheus adds to each sample of that pod
+    /// @param targetLabels the labels that Prometheus adds to each sample of the scraped pod
     void add(String scrape, Set<String> targetLabels) {
         scrape.lines().filter(line -> !line.startsWith("#")).forEach(line -> {
             Map<String, Set<String>> labels = metrics.computeIfAbsent(line.split("[{ ]", 2)[0], _ -> new HashMap<>());
@@ -34,7 +35,7 @@ final class Exported {
         });
     }
 
-    /// Each metric, label and label's value of the query that nobody exports.
+    /// Returns the metrics, labels and label values in the query that are not exported.
     List<String> lacks(String query) {
         List<String> lacking = new ArrayList<>();
         Set<String> labelsAtHand = new HashSet<>();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A real API server takes every rendering of the chart and of kustomize, and judges what the operator may then do.
+/// Applies the rendered chart and kustomize manifests to a real API server and checks the operator's RBAC permissions.
 final class InstallIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String OPERATOR = "system:serviceaccount:redisreplicaset-system:redisreplicaset-operator";

@@ -47,7 +47,7 @@ final class KustomizeTest {
                         () -> assertThat(kustomize(directory).documents()).isNotEmpty()));
     }
 
-    /// All but what each tool labels with its own name and version.
+    /// The object without the labels in which Helm and kustomize record their own names and versions.
     private static JsonNode body(JsonNode document) {
         ObjectNode body = document.deepCopy();
         ObjectNode metadata = (ObjectNode) body.get("metadata");

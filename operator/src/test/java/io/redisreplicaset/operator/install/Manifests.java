@@ -21,7 +21,8 @@ record Manifests(List<JsonNode> documents) {
     private static final String KUBERNETES = "1.34";
     private static final ObjectMapper YAML = new YAMLMapper();
 
-    /// What `helm template` prints for these values: release and names as in kustomize, so that both can be compared.
+    /// The output of `helm template` for these values. The release and namespace names match kustomize's, so that
+    /// the two can be compared.
     static Manifests ofChart(String values) throws IOException {
         return ofChart(CHART, values);
     }
@@ -42,7 +43,7 @@ record Manifests(List<JsonNode> documents) {
         }
     }
 
-    /// What `kubectl kustomize` prints for a folder, or empty where there is no kubectl.
+    /// The output of `kubectl kustomize` for a directory, or empty if kubectl is not installed.
     static Optional<Manifests> ofKustomize(String directory) throws IOException, InterruptedException {
         Process process;
         try {
@@ -80,7 +81,7 @@ record Manifests(List<JsonNode> documents) {
                 .toList();
     }
 
-    /// The only one of its kind and name.
+    /// Returns the object of this kind and name. Fails unless there is exactly one.
     JsonNode one(String kind, String name) {
         List<JsonNode> found = all(kind).stream()
                 .filter(document -> document.at("/metadata/name").asText().equals(name))
@@ -91,7 +92,7 @@ record Manifests(List<JsonNode> documents) {
         return found.getFirst();
     }
 
-    /// `kind/name` of each, in the order of the text.
+    /// The `kind/name` of each object, in document order.
     List<String> names() {
         return documents.stream()
                 .map(document -> document.path("kind").asText() + "/"

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The chart's alerts and dashboard, held against what a real node and the operator's registry export. A rule for a
-/// metric that does not exist never fires, and nobody is told.
+/// Checks the chart's alerts and dashboard against the metrics that a real data node and the operator export. An alert
+/// on a missing metric silently never fires.
 final class MonitoringIT {
     private static final String NAME = "redisreplicaset-operator";
     private static final Exported EXPORTED = new Exported();
@@ -73,7 +73,8 @@ final class MonitoringIT {
         }
     }
 
-    /// Of one that has seen a set, and no failover or event yet: the first of them must show as an increase.
+    /// Scrapes an operator that has observed a set but no failover or event yet. The counters must already exist,
+    /// so that the first increment shows as an increase.
     private static String ofTheOperator() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         OperatorMetrics metrics = new OperatorMetrics(registry);
@@ -148,7 +149,7 @@ final class MonitoringIT {
                                         + alert.path("alert").asText().toLowerCase(Locale.ROOT)));
     }
 
-    /// Else Prometheus puts the operator's own namespace in its place.
+    /// Without `honorLabels`, Prometheus replaces the `namespace` label with the operator's own namespace.
     @Test
     void the_namespace_in_the_operators_metrics_stays_that_of_the_set() {
         assertThat(chart.one("PodMonitor", NAME)

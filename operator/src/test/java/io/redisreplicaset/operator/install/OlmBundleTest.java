@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/// `config/olm` installs what the chart installs: its ClusterServiceVersion is made of the chart's objects. `make
-/// release` adds the CRDs, and has the bundle checked by the operator framework's validators.
+/// `config/olm` installs the same objects as the chart, from which its ClusterServiceVersion is generated. `make
+/// release` adds the CRDs and runs the Operator Framework's validators on the bundle.
 final class OlmBundleTest {
     private static final String NAME = "redisreplicaset-operator";
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES, YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
-            // OLM would take the comment before it for the file's one document.
+            // OLM would parse the comment before a `---` marker as the file's only document.
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .build();
 
-    /// What no other source says.
+    /// The ClusterServiceVersion fields that cannot be derived from other files.
     private static final String FRAME = """
             apiVersion: operators.coreos.com/v1alpha1
             kind: ClusterServiceVersion
@@ -49,7 +49,7 @@ final class OlmBundleTest {
                         OlmBundleTest.class);
     }
 
-    /// OLM puts it into the operator's namespace.
+    /// The PodDisruptionBudget has no namespace, because OLM creates it in the operator's.
     @Test
     void the_disruption_budget_is_what_the_chart_says() throws IOException {
         ObjectNode budget =
@@ -68,7 +68,7 @@ final class OlmBundleTest {
                 .anyMatch(resources -> resources.toString().contains("\"nodes\""));
     }
 
-    /// OpenShift admits only the ids that it has given to the namespace.
+    /// OpenShift admits only the user and group ids that it has assigned to the namespace.
     @Test
     void the_operator_asks_for_no_particular_user() throws IOException {
         assertThat(install(Manifests.ofChart("")).toString())
@@ -90,7 +90,7 @@ final class OlmBundleTest {
 
     private static JsonNode serviceVersion(Manifests chart) throws IOException {
         JsonNode about = read("charts/" + NAME + "/Chart.yaml");
-        // It is part of an object's name.
+        // Lowercase, because the version is part of an object name.
         String version = about.path("version").asText().toLowerCase(Locale.ROOT);
         String image = chart.one("Deployment", NAME)
                 .at("/spec/template/spec/containers/0/image")
@@ -133,7 +133,7 @@ final class OlmBundleTest {
                 .put("description", description);
     }
 
-    /// OLM makes the account, the bindings, and the roles of those who view and edit by itself.
+    /// OLM itself creates the ServiceAccount, the bindings, and the view and edit roles.
     private static JsonNode install(Manifests chart) {
         ObjectNode install = YAML.createObjectNode().put("strategy", "deployment");
         ArrayNode rules = install.withArray("/spec/clusterPermissions")

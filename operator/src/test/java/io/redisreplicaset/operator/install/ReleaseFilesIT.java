@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The parts of `make release` that take no minutes: signatures, krew's manifest, and one name for images of two kinds.
+/// The fast parts of `make release`: signatures, the krew manifest and the multi-architecture image index.
 final class ReleaseFilesIT {
     private static final String IMAGE = """
             echo $1 >file && $CONFIG/image/layer layer.tar file=file

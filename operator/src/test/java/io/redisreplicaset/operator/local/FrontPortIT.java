@@ -253,7 +253,7 @@ final class FrontPortIT {
         void serve(Socket client) throws IOException;
     }
 
-    /// A node that answers each line with its name before it.
+    /// Starts a fake data node that echoes each line, prefixed with its name.
     private int echo(String name) throws IOException {
         return listen(client -> {
                     for (String line = line(client); !line.isEmpty(); line = line(client)) {
@@ -296,7 +296,7 @@ final class FrontPortIT {
         try (client) {
             service.serve(client);
         } catch (IOException over) {
-            // As a node does.
+            // A real data node also ignores a broken client connection.
         }
     }
 }

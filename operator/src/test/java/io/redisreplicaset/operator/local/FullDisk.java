@@ -7,8 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/// A small file system of its own that can be filled to the last block. Only root may mount one: without that the test
-/// is reported as skipped.
+/// A small tmpfs that a test can fill completely. Mounting needs root; without it the test is skipped.
 public final class FullDisk implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 20;
 
@@ -18,7 +17,7 @@ public final class FullDisk implements AutoCloseable {
         this.directory = directory;
     }
 
-    /// Mounts it, empty for now, on `directory`, which is made where it is not there.
+    /// Mounts an empty file system on `directory`, which is created if missing.
     public static FullDisk at(Path directory) throws IOException {
         Files.createDirectories(directory);
         assumeTrue(
@@ -40,7 +39,7 @@ public final class FullDisk implements AutoCloseable {
         }
     }
 
-    /// Nothing more can be written, not a byte.
+    /// Uses up all free space.
     void fill() throws IOException {
         boolean hadRoom = ends("dd", "if=/dev/zero", "of=" + directory.resolve("ballast"), "bs=4k");
         if (hadRoom) {
@@ -50,7 +49,7 @@ public final class FullDisk implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        // Also where a process that is about to end still has a file open.
+        // A lazy unmount succeeds even if an exiting process still has a file open.
         boolean isUnmounted = ends("umount", "--lazy", directory.toString());
         if (!isUnmounted) {
             throw new AssertionError("could not unmount " + directory);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A configuration that the nodes refuse.
+/// Configuration changes under `rrs local`, including settings that the data nodes reject.
 @Tag("smoke")
 final class LocalConfigIT {
     private static final String REFUSED = "config: {appendfsync: sometimes}";

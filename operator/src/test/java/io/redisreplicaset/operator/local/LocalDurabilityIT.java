@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// With durability Quorum a write that was answered with OK is there afterwards, whatever happens to the nodes. The
-/// large version of this is config/bench/failover.
+/// With durability Quorum, an acknowledged write survives data node failures. config/bench/failover is the large-scale
+/// version of this test.
 @Tag("smoke")
 final class LocalDurabilityIT {
     private static final int SOME_WRITES = 200;
@@ -101,7 +101,7 @@ final class LocalDurabilityIT {
         assertThat(set.warnings()).isEmpty();
     }
 
-    /// Some more are answered with OK.
+    /// Waits until more writes have been acknowledged.
     private static void awaitWrites(Writer writer) {
         int before = writer.accepted();
         set.awaitThat("writes that are accepted", () -> writer.accepted() > before + SOME_WRITES);

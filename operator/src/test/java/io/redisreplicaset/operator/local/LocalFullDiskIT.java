@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Sets of processes on disks that have no room left.
+/// Runs sets of real data nodes on full disks.
 final class LocalFullDiskIT {
     private static final String[] SAVES_SOON = {"durability: Quorum", "config: {save: \"1 1\"}"};
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// With durability Async, where nothing but the order of the ends keeps the last writes.
+/// Hibernation with durability Async, where only the shutdown order of the data nodes preserves the last writes.
 final class LocalHibernationIT {
     private static String spec(boolean hibernated) {
         return RunningSet.spec(3, "persistence: {enabled: true, size: 1Gi}", "hibernated: " + hibernated);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a set does with a source that goes wrong, and two sets with one another.
+/// Import from an external source that fails, and cut-over between two sets.
 final class LocalImportIT {
     @TempDir
     private Path directory;
@@ -83,7 +83,8 @@ final class LocalImportIT {
             set.save(spec(1, redis.port(), "cutover: safe"));
             awaitStatusOfNode(set, "cutover waiting cutoverKind safe");
 
-            // As a master leaves it that is lost behind its fence. And this attempt is hindered too.
+            // Leave the source as a master would that died after fencing it. The ACL also blocks this attempt's CONFIG
+            // SET.
             redis.ask("CONFIG", "SET", "min-replicas-to-write", "1000000");
             redis.ask("ACL", "SETUSER", "default", "+psync", "-config|set");
             awaitStatusOfNode(set, "cutover fencing cutoverKind safe cutoverNote can't block writes on the source");
@@ -101,7 +102,7 @@ final class LocalImportIT {
         east.awaitWhole(2);
         awaitState(west, SourceState.FOLLOWING);
 
-        // The marker of the other set's next epoch comes with the stream.
+        // A switchover in the source set sends an epoch marker down the replication stream.
         String next = east.master().equals("cache-0") ? "cache-1" : "cache-0";
         east.save(RunningSet.spec(2, List.of("redisreplicaset.io/switchover-to: " + next)));
         east.awaitThat("another master", () -> east.master().equals(next));
@@ -130,7 +131,7 @@ final class LocalImportIT {
             int failures = 0;
             to.forget();
             to.save(cuttingOver);
-            // On a machine that stalls a cut-over may be given up. To save the file asks for it again.
+            // A cut-over may be aborted on a stalling machine. Saving the spec file requests it again.
             while (!hasCutOver(to)) {
                 assertThat(++failures).as(to.toString()).isLessThan(10);
                 to.forget();

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How a run begins and ends, and what is left of it.
+/// Startup and shutdown of `rrs local`, and the processes and data that it leaves behind.
 final class LocalLifeIT {
-    /// A master that has lost its supervisor waits for so long for somebody to take over.
+    /// Limits how long a master whose supervisor has died waits for a replica to take over.
     private static final String SHORT_SHUTDOWN = "config: {shutdown-timeout: \"2\"}";
 
     @TempDir
@@ -30,7 +30,7 @@ final class LocalLifeIT {
 
     private final List<RunningSet> runs = new ArrayList<>();
 
-    /// A test that fails leaves no processes either.
+    /// Stops all processes, even after a failed test.
     @AfterEach
     void stopAll() throws InterruptedException {
         for (RunningSet run : runs) {
@@ -43,7 +43,7 @@ final class LocalLifeIT {
         RunningSet set = start(RunningSet.spec(3)).awaitWhole(3);
         NodeTalk.ask(set.port(), "SET", "greeting", "hello");
         List<Long> nodes = set.nodePids();
-        // Only the end is looked at: whatever came before it is no part of it.
+        // Check only the output of the shutdown.
         set.forget();
 
         int code = set.pressCtrlC();
@@ -122,7 +122,7 @@ final class LocalLifeIT {
             try (BufferedReader head = process.inputReader()) {
                 assertThat(head.readLine()).startsWith("Set cache: ");
             }
-            // It learns that nobody reads when it has something to print, and a set at rest has nothing.
+            // rrs local notices a closed stdout only when it prints, and an idle set prints nothing.
             RunningSet.save(directory, RunningSet.spec(1, "paused: true"));
 
             assertThat(process.waitFor(RunningSet.PATIENCE.toSeconds(), TimeUnit.SECONDS))
@@ -133,7 +133,7 @@ final class LocalLifeIT {
             assertThat(process.errorReader().lines())
                     .containsExactly("rrs local: standard output was closed; the set was stopped");
         } finally {
-            // Asked, and not killed: it takes its nodes along.
+            // SIGTERM rather than SIGKILL, so that rrs local stops its data nodes.
             process.destroy();
         }
     }
@@ -158,7 +158,7 @@ final class LocalLifeIT {
         return stoppedInTheEnd(RunningSet.start(directory, spec));
     }
 
-    /// With what the one before has left.
+    /// Starts `rrs local` with the spec and data of the previous run.
     private RunningSet startOn(int port) throws IOException {
         return stoppedInTheEnd(RunningSet.startOn(directory, port));
     }

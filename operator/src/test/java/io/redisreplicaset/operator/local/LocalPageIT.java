@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A newcomer's first minute: the page of `rrs local` in a real browser. Whether a button did what it says is asked of
-/// the nodes themselves. The picture goes to `target/page.png`, and with `-Drrs.regenerate` into the documents.
+/// Drives the web page of `rrs local` in a real browser, as a new user would, and verifies each button's effect on the
+/// data nodes. The screenshot goes to `target/page.png`, and with `-Drrs.regenerate` also into the docs.
 final class LocalPageIT {
     @TempDir
     private Path directory;
@@ -103,7 +103,7 @@ final class LocalPageIT {
         assertThat(NodeTalk.ask(set.port(), "SET", "greeting", "again")).isEqualTo("OK");
         browser.awaitText(card(old), "cut off", "has stopped accepting writes");
         browser.awaitText("#now", "2 of 3 nodes serve", "0 B");
-        // It lives, and has heard of neither the new master nor the new value.
+        // The partitioned master is still running and knows neither the new master nor the new value.
         assertThat(NodeTalk.ask(set.nodePort(old), "INFO", "replication"))
                 .contains("role:master", "connected_slaves:0");
         assertThat(NodeTalk.ask(set.nodePort(old), "SET", "greeting", "astray")).isNotEqualTo("OK");
@@ -142,7 +142,7 @@ final class LocalPageIT {
                 "route",
                 old + ": ",
                 "that voted");
-        // From here on no card moves away from under the next click.
+        // Wait for the final layout, so that no card moves during the next click.
         browser.awaitText(".node.top", set.master(), "leads epoch");
         browser.awaitText("#tree", "follows " + set.master());
     }
@@ -168,7 +168,7 @@ final class LocalPageIT {
         return ".node[data-name=" + node + "]";
     }
 
-    /// As the greeting has it.
+    /// The page's URL, as printed in the startup banner.
     private String address() {
         return set.printed().stream()
                 .filter(line -> line.startsWith("Open "))

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A set of three in a chain, for tests of how it is shown.
+/// A chain of three data nodes, as a fixture for display tests.
 final class LocalPicture {
     private LocalPicture() {}
 
@@ -40,7 +40,7 @@ final class LocalPicture {
         return SetColumns.nodes(set, from(7010), from(100));
     }
 
-    /// Counts up from there by the node's ordinal.
+    /// Maps a node name to `first` plus the node's ordinal.
     private static ToIntFunction<String> from(int first) {
         return name -> first + Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
     }

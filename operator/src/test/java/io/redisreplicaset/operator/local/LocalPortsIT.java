@@ -86,8 +86,8 @@ final class LocalPortsIT {
         return String.valueOf(problem.getMessage());
     }
 
-    /// One that answers each question with the next of these and then always with the last, and is gone when it is
-    /// waited for.
+    /// Starts a fake data node that sends `replies` in order and then repeats the last. It closes once the display
+    /// reports a wait for it.
     private ServerSocket answering(String... replies) throws IOException {
         ServerSocket server = new ServerSocket();
         server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 10));
@@ -118,13 +118,13 @@ final class LocalPortsIT {
                 say(client, replies.get(Math.min(answered, replies.size() - 1)));
                 answered++;
             } catch (IOException nobodyAsked) {
-                // Not yet, or not any more.
+                // No client has connected yet, or it has disconnected.
             }
         }
         try {
             server.close();
         } catch (IOException alreadyClosed) {
-            // It is closed either way.
+            // The socket is closed either way.
         }
     }
 }

@@ -12,11 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// With durability QuorumFsync a set whose nodes are all killed at once comes back by itself, with every write that was
-/// answered. With `appendfsync everysec` it lacks at most the last second. `make power-cuts` is the long form.
+/// With durability QuorumFsync, a set whose data nodes are all killed at once recovers by itself with every
+/// acknowledged write. With `appendfsync everysec` it loses at most the last second. `make power-cuts` runs the long
+/// version.
 ///
-/// A kill leaves the machine's cache alone: the loss of what was not fsynced is tried by `PowerCutSimTest`, and by the
-/// node's `AofCrashTest`.
+/// SIGKILL leaves the page cache intact. `PowerCutSimTest` and the data node's `AofCrashTest` cover the loss of data
+/// that was not fsynced.
 final class LocalPowerCutIT {
     private static final int ROUNDS = Integer.getInteger("powercut.rounds", 2);
     private static final int EVERYSEC_ROUNDS = Integer.getInteger("powercut.rounds", 1);
@@ -24,7 +25,7 @@ final class LocalPowerCutIT {
     private static final int WRITERS = 4;
     private static final int SOME_WRITES = 100;
 
-    /// The file is rewritten again and again, so that kills meet rewrites.
+    /// Triggers frequent AOF rewrites, so that kills happen during a rewrite.
     private static String spec(String durability) {
         return RunningSet.spec(
                 3,
@@ -96,12 +97,12 @@ final class LocalPowerCutIT {
         }
     }
 
-    /// @return who has written for well over a second before, and has stopped
+    /// @return the stopped writer, which wrote for well over a second before the kill
     private static Writer killAllUnderWrites(RunningSet set, String prefix) throws InterruptedException {
         Writer writer = new Writer(set.port(), prefix);
         try {
             set.awaitThat("two seconds of writes", () -> writer.span().toSeconds() >= 2);
-            // The promise is for a disk that keeps up, and that of a busy machine may stall for longer than a second.
+            // The one-second bound assumes that the disk keeps up, but on a busy machine it may stall for longer.
             set.awaitThat("a disk that is not behind", () -> diskIsIdle(set));
             killAll(set);
             return writer;

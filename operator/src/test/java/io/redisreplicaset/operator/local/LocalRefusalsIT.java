@@ -15,7 +15,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What cannot be run is told in one line, and nothing is touched.
+/// When `rrs local` cannot start, it reports why in one line and changes nothing.
 final class LocalRefusalsIT {
     @TempDir
     private Path directory = Path.of("");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One set, to which each test does something. A set that is whole again is what each of them begins with.
+/// All tests share one running set, which is restored to health before each test.
 @Tag("smoke")
 final class LocalRunIT {
     private static RunningSet set;
@@ -97,7 +97,7 @@ final class LocalRunIT {
 
         UnixSignal.KILL.to(set.pidOf(killed));
         set.awaitPrinted(killed + " exited with signal 9");
-        // One try: a connection that comes meanwhile waits for the new master.
+        // No retry is needed: the proxy holds a new connection until there is a new master.
         String reply = NodeTalk.ask(set.port(), "SET", "after", "it");
 
         assertThat(reply).isEqualTo("OK");
@@ -271,7 +271,7 @@ final class LocalRunIT {
         String master = set.master();
 
         UnixSignal.KILL.to(set.pidOf(master));
-        // It has read its last snapshot, which is older than the greeting.
+        // The restarted node has loaded its last snapshot, which predates the key "greeting".
         set.awaitThat("the master's node again", () -> role(master).equals("joining"));
         CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> greeting(set.port()));
         set.save(RunningSet.spec(3));
@@ -294,9 +294,9 @@ final class LocalRunIT {
         assertThat(NodeTalk.ask(set.port(), "SET", "written", "again")).isEqualTo("OK");
     }
 
-    // ------------------------------------------------------------------ what is done
+    // ------------------------------------------------------------------ commands
 
-    /// Over one connection: WAIT asks for the writes of its own.
+    /// Sends SET and WAIT on one connection, because WAIT covers only that connection's writes.
     private static void writeToAll(String key, String value, int replicas) throws IOException {
         try (NodeConnection connection = NodeTalk.open(set.port())) {
             assertThat(NodeTalk.ask(connection, "SET", key, value)).isEqualTo("OK");
@@ -320,9 +320,9 @@ final class LocalRunIT {
         }
     }
 
-    // ------------------------------------------------------------------ what it looks like
+    // ------------------------------------------------------------------ observed state
 
-    /// Empty where it does not say.
+    /// The role that the data node reports, or an empty string if it reports none.
     private static String role(String node) {
         try {
             return NodeTalk.status(set.nodePort(node), set.password()).text("role");
@@ -331,8 +331,8 @@ final class LocalRunIT {
         }
     }
 
-    /// All that could be otherwise if a spec had been applied. What else there is in a status may move by itself, as
-    /// when a reply comes late.
+    /// The values that applying a spec could change. Other status fields can change on their own, for example after
+    /// a late reply.
     private static List<?> whatASpecChanges() {
         RedisReplicaSetStatus status = set.status();
         return Arrays.asList(
@@ -344,7 +344,7 @@ final class LocalRunIT {
                 set.nodePids());
     }
 
-    /// The spec that each test begins with may still be taking hold.
+    /// Waits until the values are stable, because the test's initial spec may still be taking effect.
     private static List<?> whatASpecChangesOnceItHasSettled() {
         List<List<?>> looks = new ArrayList<>();
         await("a set at rest")
@@ -378,7 +378,7 @@ final class LocalRunIT {
         return upstreams;
     }
 
-    /// By ordinal.
+    /// The names of the replicas, sorted by ordinal.
     private static List<String> replicas() {
         return List.copyOf(upstreams().keySet());
     }

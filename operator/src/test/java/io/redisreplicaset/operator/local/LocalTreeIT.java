@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A tree of seven real nodes under a writer. `make tree-kills` is the long form.
+/// A tree of seven real data nodes under write load. `make tree-kills` runs the long version.
 final class LocalTreeIT {
     private static final int ROUNDS = Integer.getInteger("tree.rounds", 1);
     private static final int NODES = 7;
 
-    /// With an append-only file the killed node itself can resume, too.
+    /// Enables the AOF, so that the killed node can also resume with a partial sync.
     private static String spec(String topology) {
         return RunningSet.spec(
                 NODES,

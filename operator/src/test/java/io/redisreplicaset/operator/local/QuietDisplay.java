@@ -5,7 +5,7 @@ import io.redisreplicaset.operator.topology.Action;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Shows nothing, and remembers what it should have shown.
+/// A display that records its output instead of printing it.
 final class QuietDisplay implements Display {
     final List<String> said = new CopyOnWriteArrayList<>();
 

@@ -32,11 +32,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/// `rrs local` as a user starts it, in a process of its own, with nodes that are processes of their own.
+/// Runs `rrs local` as a user would: in a separate process, with one child process per data node.
 final class RunningSet {
     static final Path NODE_PROGRAM = RealNode.PROGRAM;
 
-    /// Long, since the machine may have other things to do; nothing waits for its end where all goes well.
+    /// A generous timeout for busy machines. A passing test never waits this long.
     static final Duration PATIENCE = ofSeconds(90);
 
     private static final int PORTS = 130;
@@ -58,20 +58,20 @@ final class RunningSet {
         readers.add(collect(process.getErrorStream(), complaints));
     }
 
-    /// Starts it, on free ports, with its data and its file in this folder.
+    /// Starts `rrs local` on free ports, with its data and spec file in `directory`.
     static RunningSet start(Path directory, String spec) throws IOException {
         Files.writeString(directory.resolve("cache.yaml"), spec);
         return startOn(directory, FreePorts.inARow(PORTS));
     }
 
-    /// With the file that is there.
+    /// Starts `rrs local` with the spec file that is already in `directory`.
     static RunningSet startOn(Path directory, int port) throws IOException {
         return new RunningSet(directory, port, command(directory, port).start());
     }
 
     static ProcessBuilder command(Path directory, int port, String... more) {
         List<String> words = new ArrayList<>(List.of(
-                // A group of its own, as in a terminal: Ctrl-C is for all of it.
+                // A separate process group, as in a terminal, where Ctrl-C signals the whole group.
                 "setsid",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + CommittedFile.repository().resolve("operator/src/main/dist/lib/jvm.options"),
@@ -89,13 +89,13 @@ final class RunningSet {
                 NODE_PROGRAM.toString()));
         words.addAll(List.of(more));
         ProcessBuilder command = new ProcessBuilder(words);
-        // They live for seconds: to be up soon is worth more than to be fast.
+        // The data nodes run for seconds, so startup time matters more than peak speed.
         command.environment().put("RRS_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m");
         return command;
     }
 
-    /// A spec as a user writes it. That a process has ended is noticed at once whatever it says; a machine that stalls
-    /// for a second or two is no failure, which would be one more than the test knows of.
+    /// Builds a spec file. The long detection timeout keeps a machine stall of a second or two from causing an
+    /// unexpected failover. A process exit is detected immediately regardless.
     static String spec(int replicas, String... more) {
         return spec(replicas, List.of(), more);
     }
@@ -131,7 +131,7 @@ final class RunningSet {
         });
     }
 
-    /// Saves the file as an editor does.
+    /// Saves the spec file as an editor does, by renaming a temporary file.
     void save(String spec) throws IOException {
         save(directory, spec);
     }
@@ -141,7 +141,7 @@ final class RunningSet {
         Files.move(temporary, directory.resolve("cache.yaml"), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    // ------------------------------------------------------------------ what it is
+    // ------------------------------------------------------------------ accessors
 
     int port() {
         return port;
@@ -192,7 +192,7 @@ final class RunningSet {
         return String.valueOf(status().master());
     }
 
-    /// What was printed until now is not looked at any more.
+    /// Excludes the output so far from later checks.
     void forget() {
         forgotten = printed.size();
     }
@@ -202,7 +202,7 @@ final class RunningSet {
     }
 
     List<String> printed() {
-        // A part of the list itself would be of no use any more when the next line comes.
+        // Copy first: the next output line would invalidate a sublist of the live list.
         List<String> all = List.copyOf(printed);
         return all.subList(forgotten, all.size());
     }
@@ -211,7 +211,7 @@ final class RunningSet {
         return printed().stream().anyMatch(line -> line.contains(words));
     }
 
-    /// A suspicion is none of them: one reply that comes late is enough for it, and it passes by itself.
+    /// The printed warnings, except MasterSuspected, which one late reply can cause and which clears by itself.
     List<String> warnings() {
         return printed().stream()
                 .filter(line -> line.contains("Warning") && !line.contains("MasterSuspected"))
@@ -220,7 +220,7 @@ final class RunningSet {
 
     // ------------------------------------------------------------------ waiting
 
-    /// Until all nodes are there, follow, and vote.
+    /// Waits until all data nodes are running, replicating and voting.
     RunningSet awaitWhole(int nodes) {
         awaitThat(nodes + " nodes that serve", () -> isWhole(nodes));
         return this;
@@ -241,12 +241,12 @@ final class RunningSet {
                 && status.nodes().stream().allMatch(this::isOfThisProcess);
     }
 
-    /// What its nodes let themselves be steered by.
+    /// The password that authorizes control commands on the data nodes.
     String password() throws IOException {
         return Files.readString(directory.resolve("data/cache/password")).strip();
     }
 
-    /// The state outlives its processes: it may be what an earlier one was like.
+    /// Whether the status entry describes the running process. The state file may still describe an earlier one.
     private boolean isOfThisProcess(DataNodeStatus node) {
         try {
             return NodeTalk.status(nodePort(node.name()), password())
@@ -287,13 +287,13 @@ final class RunningSet {
         return process.exitValue();
     }
 
-    /// As a terminal does: to all processes in front of it. Then until it is gone.
+    /// Sends SIGINT to the process group, as a terminal does, and waits for the exit.
     int pressCtrlC() throws InterruptedException {
         UnixSignal.INT.to(-pid());
         return awaitEnd();
     }
 
-    /// Ends it, however it is.
+    /// Stops `rrs local`, forcibly if necessary.
     void stop() throws InterruptedException {
         if (process.isAlive()) {
             process.destroy();
@@ -304,7 +304,7 @@ final class RunningSet {
         }
     }
 
-    /// Everything it said, for a test that fails.
+    /// All stdout and stderr output, for failure messages.
     @Override
     public String toString() {
         return String.join("\n", printed) + "\n" + String.join("\n", complaints);

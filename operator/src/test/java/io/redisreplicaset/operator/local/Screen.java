@@ -5,13 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A small terminal: as much of one as it takes to see what a picture that is drawn over itself looks like. Colours are
-/// ignored.
+/// A minimal terminal emulator for checking output that is redrawn in place. Colours are ignored.
 final class Screen extends OutputStream {
     private final int rows;
     private final int columns;
 
-    /// All lines since the start; the last `rows` of them are in sight.
+    /// All lines since the start. The last `rows` of them are visible.
     private final List<StringBuilder> lines = new ArrayList<>(List.of(new StringBuilder()));
 
     private final List<Byte> pending = new ArrayList<>();
@@ -92,7 +91,7 @@ final class Screen extends OutputStream {
         }
     }
 
-    /// What has scrolled away is above the first line in sight, and the cursor does not go there.
+    /// The index of the first visible line. The cursor cannot move above it into the scrollback.
     private int top() {
         return Math.max(0, lines.size() - rows);
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
-/// Sets one new key after the other, and knows which of them were answered with OK. What was answered otherwise, or not
-/// at all, is unknown and counts as nothing.
+/// A client that keeps setting new keys and records which were acknowledged with OK. A write with any other reply, or
+/// none, has an unknown outcome and is ignored.
 final class Writer {
     private static final long BETWEEN_TRIES_NANOS = 2_000_000;
 
@@ -52,21 +52,21 @@ final class Writer {
         return accepted.size();
     }
 
-    /// From the first OK to the last one.
+    /// The time from the first acknowledged write to the last.
     Duration span() {
         return spanOf(accepted);
     }
 
-    /// From the first OK for one of these keys to the last one.
+    /// The time from the first acknowledged write of these keys to the last.
     Duration spanOf(List<String> keys) {
         LongSummaryStatistics nanos =
                 keys.stream().mapToLong(acceptedNanos::get).summaryStatistics();
         return nanos.getCount() == 0 ? Duration.ZERO : Duration.ofNanos(nanos.getMax() - nanos.getMin());
     }
 
-    /// Ends it.
+    /// Stops the writer and reads its keys back.
     ///
-    /// @return the keys that were answered with OK and are not there
+    /// @return the acknowledged keys that are missing
     List<String> lost() throws IOException, InterruptedException {
         stop();
         try (NodeConnection connection = NodeTalk.open(port)) {

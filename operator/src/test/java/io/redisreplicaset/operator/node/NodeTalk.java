@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Asks a node of this machine, for tests: one connection a question.
+/// A test client for data nodes on localhost. The methods that take a port open one connection per call.
 public final class NodeTalk {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private NodeTalk() {}
 
-    /// The reply in words; an error with its dash.
+    /// Sends a command and returns the reply as text. An error keeps its leading `-`.
     public static String ask(int port, String... words) throws IOException {
         try (NodeConnection connection = open(port)) {
             return ask(connection, words);
@@ -24,7 +24,7 @@ public final class NodeTalk {
         return NodeConnection.open("127.0.0.1", port, Optional.empty(), PATIENCE);
     }
 
-    /// One that may steer the node.
+    /// Opens an authenticated connection that may send control commands.
     public static NodeConnection open(int port, String password) throws IOException {
         return NodeConnection.open("127.0.0.1", port, Optional.of(password), PATIENCE);
     }
@@ -33,7 +33,7 @@ public final class NodeTalk {
         return words(connection.call(PATIENCE, List.of(words)));
     }
 
-    /// What a node said, from its bytes.
+    /// Parses a RESP reply.
     public static RespReply reply(byte[] wire) throws IOException {
         return new RespReader(new ByteArrayInputStream(wire)).read();
     }
@@ -53,7 +53,7 @@ public final class NodeTalk {
         };
     }
 
-    /// The number of the process that listens there.
+    /// The PID of the data node that listens on `port`.
     public static long pid(int port) throws IOException {
         return Long.parseLong(ask(port, "INFO", "server")
                 .lines()

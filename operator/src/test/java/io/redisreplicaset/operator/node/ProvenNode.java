@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.node;
 
 import java.util.List;
 
-/// A node's side of a login, for tests that stand in for a node.
+/// The data node's side of the login handshake, for tests with a fake data node.
 public final class ProvenNode {
     private static final String NONCE = "00112233445566778899aabbccddeeff";
 

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/// The bounds of [RespReader]; what it makes of whole replies is in [RespReaderVectorsTest].
+/// The limits of [RespReader]. [RespReaderVectorsTest] covers the parsing of complete replies.
 final class RespReaderTest {
     private static RespReply read(String text) throws IOException {
         return new RespReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).read();
@@ -92,7 +92,7 @@ final class RespReaderTest {
         }
         RespReader reader = new RespReader(new ByteArrayInputStream(garbage));
 
-        // Every reply takes a byte at least, so this ends.
+        // Every reply consumes at least one byte, so the loop terminates.
         assertThatThrownBy(() -> {
                     while (true) {
                         reader.read();

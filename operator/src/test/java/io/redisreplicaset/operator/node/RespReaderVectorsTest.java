@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What [RespReader] makes of the vectors that it shares with the data node's parser; the file says itself how it is
-/// to be read.
+/// Runs [RespReader] on the test vectors that it shares with the data node's parser. The vector file documents its own
+/// format.
 final class RespReaderVectorsTest {
     private static final Pattern LINE = Pattern.compile("(.*?)\\s+=>\\s+(.*)");
 
-    /// @param meaning what a reader of version 2 must make of the bytes
+    /// @param meaning the result that a RESP2 reader must produce
     record Vector(int line, String bytesAsWritten, String meaning) {
         byte[] bytes() {
             return unescaped(bytesAsWritten);
@@ -62,7 +62,7 @@ final class RespReaderVectorsTest {
         return vectors;
     }
 
-    /// This reader never asks for version 3: it takes a push for an array, and nothing else for a reply at all.
+    /// The reader never negotiates RESP3. It reads a push as an array and rejects all other RESP3 types.
     private static String asVersion2(String line, String meaning) {
         if (line.startsWith(">")) {
             return meaning.replaceFirst("push", "array");
@@ -117,7 +117,7 @@ final class RespReaderVectorsTest {
         assertThat(reader.read()).isEqualTo(new RespReply.Text("next"));
     }
 
-    /// In the words of the file.
+    /// The parse result in the notation of the vector file.
     private static String outcome(byte[] bytes) {
         try {
             return meaningOf(new RespReader(new ByteArrayInputStream(bytes)).read());

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Assumptions;
 
-/// A headless Chromium, steered by the few commands of W3C WebDriver that a test of the page needs.
+/// A headless Chromium, driven by the few W3C WebDriver commands that the dashboard tests need.
 @NullMarked
 public final class Browser implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -74,9 +74,9 @@ public final class Browser implements AutoCloseable {
                 "--disable-sync",
                 "--disable-dev-shm-usage",
                 "--hide-scrollbars",
-                // Nothing glides away from under a click.
+                // Disables animations, so that no element moves during a click.
                 "--force-prefers-reduced-motion",
-                // No name is looked up. One leads to this machine, as after DNS rebinding.
+                // Disables DNS. One name resolves to loopback, to simulate DNS rebinding.
                 "--host-resolver-rules=MAP rebound.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                 "--no-proxy-server",
                 "--window-size=" + width + "," + height,
@@ -110,7 +110,7 @@ public final class Browser implements AutoCloseable {
         call("POST", "/url", Map.of("url", url));
     }
 
-    /// What a visitor reads in all elements that the selector finds.
+    /// The visible text of all elements that match the selector.
     public String text(String selector) throws IOException {
         String script = "return [...document.querySelectorAll(arguments[0])]"
                 + ".filter(each => each.checkVisibility()).map(each => each.innerText).join('\\n')";
@@ -137,7 +137,7 @@ public final class Browser implements AutoCloseable {
                         .contains(parts));
     }
 
-    /// With the mouse, as soon as it is there and nothing covers it.
+    /// Clicks the element as soon as it exists and is not covered.
     public void click(String selector) {
         await(selector).atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
             JsonNode found = call("POST", "/element", Map.of("using", "css selector", "value", selector));
@@ -145,7 +145,7 @@ public final class Browser implements AutoCloseable {
         });
     }
 
-    /// The errors of scripts, and what the content security policy has refused, since the last call.
+    /// The script errors and Content Security Policy violations since the last call.
     public List<String> errors() throws IOException {
         return call("POST", "/se/log", Map.of("type", "browser")).findValuesAsText("message");
     }

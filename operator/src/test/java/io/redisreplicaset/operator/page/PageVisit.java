@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/// The page without a browser: requests as they are on the wire. HTTP/1.0, so that no answer comes in chunks.
+/// A raw HTTP client for the dashboard. It uses HTTP/1.0 to avoid chunked responses.
 @NullMarked
 public record PageVisit(String address) {
     private static final int PATIENCE_MILLIS = 60_000;
     private static final String DATA = "data: ";
 
-    /// The first frame of a stream.
+    /// The first frame of the set's server-sent event stream.
     public JsonNode frame(String set) throws IOException {
         try (Socket socket = send("GET /events?" + set)) {
             String line = lines(socket)
@@ -29,14 +29,14 @@ public record PageVisit(String address) {
         }
     }
 
-    /// The whole answer, from its status line on.
+    /// The complete HTTP response, including the status line.
     public String answer(String request) throws IOException {
         try (Socket socket = send(request)) {
             return lines(socket).lines().collect(Collectors.joining("\n"));
         }
     }
 
-    /// As the page itself would ask.
+    /// Sends a request with the Host and Origin headers that the dashboard itself would send.
     Socket send(String request) throws IOException {
         URI uri = URI.create(address);
         Socket socket = new Socket(uri.getHost(), uri.getPort());

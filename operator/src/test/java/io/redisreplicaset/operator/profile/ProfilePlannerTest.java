@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Each step is planned from the stored text alone, as by a coordinator that has just begun. `c` is the master.
+/// Each step is planned from the stored profile text alone, as by a newly started coordinator. Node `c` is the master.
 final class ProfilePlannerTest {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private DesiredRuntimeConfig wish = wish("{}", "old", "old");
@@ -262,7 +262,8 @@ final class ProfilePlannerTest {
         }
     }
 
-    /// The operator is killed after every step anyway, since [#step] remembers nothing. This happens while it is away.
+    /// A change that happens while the operator is down. [#step] keeps no state, so every step simulates an
+    /// operator restart.
     enum Meanwhile {
         NOTHING,
         THE_SECRETS_ARE_CHANGED_BACK,
@@ -298,9 +299,10 @@ final class ProfilePlannerTest {
         }
     }
 
-    /// Takes the applications and the set towards that password, and looks after each step whether all get in.
+    /// Rotates the client and internal passwords to `password`, and checks after each step that clients and nodes
+    /// can still authenticate.
     ///
-    /// @return the steps that were taken
+    /// @return the number of steps taken
     private int rotate(String password, int maxSteps) {
         wish = wish("auth: {rotationGraceSeconds: 0}", password, password);
         int steps = 0;

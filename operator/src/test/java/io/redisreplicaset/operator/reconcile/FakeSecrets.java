@@ -9,7 +9,8 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 
-/// As much of a client as reads and writes Secrets. Any other object exists as it is asked for.
+/// A fake Kubernetes client that only reads and writes Secrets. Getting any other object returns the object that was
+/// passed in.
 final class FakeSecrets {
     final Map<String, Secret> stored = new HashMap<>();
     boolean refusesWrites;
@@ -18,7 +19,7 @@ final class FakeSecrets {
         return api(KubernetesClient.class, "");
     }
 
-    /// @param subject the name or the Secret that the chain of calls has come to
+    /// @param subject the name or Secret that the fluent call chain has selected so far
     private <T> T api(Class<T> type, Object subject) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {

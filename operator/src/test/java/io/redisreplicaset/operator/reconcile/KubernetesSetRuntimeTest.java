@@ -68,7 +68,7 @@ final class KubernetesSetRuntimeTest {
         return set;
     }
 
-    /// Without the caches of pods, PVCs, EndpointSlices and backups, which no write of the status needs.
+    /// Builds a runtime without the pod, PVC, EndpointSlice and backup caches, which status writes do not need.
     @SuppressWarnings("NullAway")
     private KubernetesSetRuntime runtime(InstantSource wallClock) {
         SetEvents events = new SetEvents(recorder, metrics, CLOCK);
@@ -90,7 +90,7 @@ final class KubernetesSetRuntimeTest {
         return new WatchedSet(onServer, cluster, () -> true, () -> {}).runtime();
     }
 
-    /// As much of a client as reads the set and replaces its status.
+    /// A fake Kubernetes client that only reads the set and replaces its status.
     private <T> T api(Class<T> type, Object subject) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What a real API server says to the pods of a set where the cluster has rules of its own.
+/// Admission of a set's pods by a real API server, under a ResourceQuota and on OpenShift.
 final class PodAdmissionIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String NAMESPACE = "admitted";
@@ -44,7 +44,7 @@ final class PodAdmissionIT {
                 metadata: {name: tight, namespace: %s}
                 spec: {hard: {pods: "3", limits.memory: 3500Mi}}
                 """.formatted(NAMESPACE));
-        // As its controller would, for three pods.
+        // Set the usage of three pods, as the quota controller would.
         quota.setStatus(new ResourceQuotaStatus(
                 quota.getSpec().getHard(), Map.of("pods", new Quantity("3"), "limits.memory", new Quantity("3Gi"))));
         client.resource(quota).updateStatus();

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// What a set concludes from the PVCs and pods under its name.
+/// How a set derives its identity and retained data from the PVCs and pods that carry its name.
 final class StoredDataTest {
     private static final String VOLUMES = "persistence: {enabled: true, size: 1Gi}";
     private static final String BACKUP = "bootstrap: {fromBackup: {name: before}}";

@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// A set `cache` of three nodes and one voter each, as a coordinator sees it: node 0 is master of epoch 1.
+/// A coordinator's view of the set `cache`: three data nodes, all voters, with node 0 as master of epoch 1.
 public record Scene(ClusterView view) {
     static final String SET = "cache";
     static final String REVISION = "0123456789";
 
-    /// Ten in the morning, by the coordinator's clock.
+    /// The current time on the coordinator's clock.
     public static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
 
     public static Scene of(SceneNode... nodes) {
@@ -101,7 +101,7 @@ public record Scene(ClusterView view) {
         return new Scene(new ClusterView(view.record(), view.observed(), intent(replicas), view.now()));
     }
 
-    /// What the machine makes of it.
+    /// Runs one step of the failover state machine on this view.
     public FailoverStep step() {
         return FailoverMachine.step(view, CoordinatorState.fresh("somebody", view.now()));
     }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A node of the set `cache` as a test wants it to look: ready, answering and at rest, unless it is told otherwise.
+/// Builds an observed data node of the set `cache`. By default it is ready, responsive and in a steady state.
 public final class SceneNode {
     private final int ordinal;
     private String disk;
@@ -54,7 +54,7 @@ public final class SceneNode {
         this.disk = "disk-" + ordinal;
     }
 
-    /// Follows node 0.
+    /// A replica of node 0.
     public static SceneNode replica(int ordinal) {
         return new SceneNode(ordinal);
     }
@@ -68,7 +68,7 @@ public final class SceneNode {
         return node;
     }
 
-    /// It was started, and nobody has told it anything yet.
+    /// A data node that has started but has no role assigned yet.
     public static SceneNode joining(int ordinal) {
         SceneNode node = new SceneNode(ordinal);
         node.role = NodeRole.JOINING;
@@ -127,13 +127,13 @@ public final class SceneNode {
         return this;
     }
 
-    /// There is no such pod or process.
+    /// Marks the node as having no pod or process.
     public SceneNode absent() {
         exists = false;
         return this;
     }
 
-    /// Somebody asked for its end.
+    /// Marks the node as terminating.
     public SceneNode leaving() {
         leaving = true;
         return this;
@@ -144,7 +144,7 @@ public final class SceneNode {
         return this;
     }
 
-    /// Its program ends each time it is started.
+    /// Marks the node as exiting on every start.
     public SceneNode refusingToRun(String why) {
         trouble = Optional.of(new NodeFailure(name() + " ended with code 1: " + why, true));
         return notReady().silent();
@@ -195,7 +195,7 @@ public final class SceneNode {
         return this;
     }
 
-    /// It could not apply a write of its master; in the words of the node.
+    /// Sets the error that the replica reports after failing to apply a write from its master.
     public SceneNode failing(String words) {
         upstreamError = words;
         return this;

@@ -197,7 +197,7 @@ final class StatusRecordCodecTest {
                 TEN);
     }
 
-    /// Any record that the schema can hold.
+    /// Generates random records that the CRD schema can hold.
     private record RandomRecord(Random random) {
         SetRecord next() {
             return new SetRecord(

@@ -132,7 +132,7 @@ final class StatusReportTest {
                         EMPTY, Scene.atRest().view().record(), Scene.NOW)
                 .build();
 
-        // A report that was decided upon an older record.
+        // This report is computed from a stale record.
         RedisReplicaSetStatus after = report(before, Scene.atRest().with(SetRecord.initial("1")));
 
         assertThat(StatusRecordCodec.read("7", after))

@@ -54,14 +54,14 @@ final class VolumePlanTest {
                 .contains(new VolumePlan.Growth("master", "2Mi"));
     }
 
-    /// A plan is made of the claims alone, so an operator that was killed leaves nothing behind but those.
+    /// A plan is computed from the PVCs alone, so they are the only state that a killed operator leaves behind.
     @Test
     void growth_goes_on_from_every_state_that_a_killed_operator_can_leave() {
         List<String> names = List.of("master", "b", "c");
         for (int state = 0; state < 27; state++) {
             Map<String, VolumePlan.Volume> claims = new TreeMap<>();
             for (int i = 0, digits = state; i < names.size(); i++, digits /= 3) {
-                // Untouched, asked for, or grown.
+                // Each PVC is unchanged, being expanded or already expanded.
                 claims.put(names.get(i), volume(names.get(i), digits % 3 > 0 ? 2 : 1, digits % 3 > 1 ? 2 : 1));
             }
             for (int turn = 0; turn <= names.size(); turn++) {
@@ -71,7 +71,7 @@ final class VolumePlanTest {
         }
     }
 
-    /// One turn of a new operator, and then one of the storage driver.
+    /// Runs one reconcile of a restarted operator, then lets the storage driver finish the expansion.
     private static void growOne(Map<String, VolumePlan.Volume> claims) {
         plan("size: 2Mi", claims.values().toArray(VolumePlan.Volume[]::new))
                 .next()

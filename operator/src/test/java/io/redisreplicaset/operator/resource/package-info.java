@@ -1,4 +1,4 @@
-/// Tests of what stands in a resource, and the scene that other packages' tests stage as well.
+/// Tests of reading the custom resource and building its status, with fixtures that other packages' tests also use.
 @NullMarked
 package io.redisreplicaset.operator.resource;
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// One disk takes nothing any more, for good, and another node is away for a while. Whatever the user asks for
-/// meanwhile: as long as a majority is there, and the master is one of it, the set has a master within a bounded time.
+/// One disk becomes permanently read-only while another data node is temporarily frozen. Whatever switchovers the user
+/// requests, the set has a master within a bounded time, as long as a majority that includes the master is available.
 final class BadDiskSimTest {
     private static final int SEEDS = 300;
     private static final long PATIENCE = 20 * VirtualTime.SECOND;

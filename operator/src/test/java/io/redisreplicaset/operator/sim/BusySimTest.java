@@ -32,7 +32,7 @@ final class BusySimTest {
         at.writeWithout(master(at));
     }
 
-    /// Its probe fails, and its replicas' links time out and cannot be opened again.
+    /// The busy master's probe fails, and its replication links time out and cannot reconnect.
     @ParameterizedTest
     @EnumSource(names = {"KILLABLE_SCRIPT", "WRITING_SCRIPT", "COMMAND"})
     void a_busy_master_keeps_its_role_up_to_the_limit(Work work) {
@@ -86,7 +86,7 @@ final class BusySimTest {
         assertThat(at.sim().events()).doesNotContainKey(Reason.DATA_LOSS_RISK);
     }
 
-    /// Two data nodes in a command leave too few promises, until the first command ends.
+    /// While two data nodes are busy, an election gets too few promises, until the first command ends.
     @Test
     void commands_beyond_the_limit_on_one_master_after_another_cost_no_voter() {
         Schedule at = begun(QUORUM);

@@ -9,11 +9,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/// The ordinary clients of one process: what runs, what waits, and which replies are held back for the quorum.
+/// Client handling of a simulated data node: executes or parks commands, and holds replies until the write quorum is
+/// met.
 final class ClientSide {
     private static final String READONLY = "READONLY this node follows another one";
 
-    /// A reply, and the offset of the history when it was made.
+    /// A held reply, with the replication offset at which it was produced.
     private record Held(Client client, int value, boolean byMaster, long offset, long deadline) {}
 
     private final Sim sim;
@@ -39,17 +40,17 @@ final class ClientSide {
         return subscriptions;
     }
 
-    /// Whether anybody here could still take this node for a master that has yet to answer.
+    /// Whether any client is waiting for a held reply or a parked command, and so may still regard this node as master.
     boolean hasWaiting() {
         return !held.isEmpty() || clients.stream().anyMatch(client -> client.parked.isPresent());
     }
 
-    /// Whether somebody is still connected that this node has served as master.
+    /// Whether a client that this node served as master is still connected.
     boolean hasMastersClients() {
         return clients.stream().anyMatch(client -> client.wasServedByMaster);
     }
 
-    /// The process is about to end.
+    /// Parks all further writes, because the process is about to exit.
     void holdWrites() {
         writesAreHeld = true;
     }
@@ -103,7 +104,7 @@ final class ClientSide {
         reply.client().answer(new OfClient.Done(reply.value(), reply.byMaster(), epoch));
     }
 
-    // ------------------------------------------------------------------ what is held
+    // ------------------------------------------------------------------ held replies
 
     void release() {
         subscriptions.release();
@@ -143,7 +144,7 @@ final class ClientSide {
         return first == null ? Long.MAX_VALUE : first.deadline() + 1;
     }
 
-    /// What was parked was not executed and is answered so; what was executed is never answered; all are let go.
+    /// Disconnects all clients. A parked command was not executed and gets `error`. An executed command gets no reply.
     void drop(String error) {
         subscriptions.close(true);
         if (!clients.isEmpty()) {

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The pods: made and deleted by name, started again by their machine, and shown to the coordinators a little
-/// late.
+/// A simulated Kubernetes cluster. It creates and deletes pods by name, restarts their processes, and notifies the
+/// coordinators after a delay.
 final class Cluster {
-    /// What the API server shows of a pod.
+    /// A pod as the API server reports it.
     record PodView(
             String name,
             String host,
@@ -24,9 +24,9 @@ final class Cluster {
             String revision,
             Optional<NodeRole> label) {}
 
-    /// All pods, and what the user wants, at one moment.
+    /// All pods and the desired state at one point in time.
     ///
-    /// @param masterEndpoint the node that new connections are led to; empty where the labels say it
+    /// @param masterEndpoint the node that new connections are routed to; empty if routing uses pod labels
     record View(long version, List<PodView> pods, SetIntent intent, Optional<String> masterEndpoint) {
         View {
             pods = List.copyOf(pods);
@@ -61,7 +61,7 @@ final class Cluster {
         return Optional.ofNullable(pods.get(name));
     }
 
-    /// Those whose process lives, forgotten ones too.
+    /// All live processes, including those whose pod object is gone.
     List<NodeProcess> processes() {
         List<NodeProcess> alive = new ArrayList<>();
         for (Pod pod : byHost.values()) {
@@ -96,7 +96,7 @@ final class Cluster {
                 sim.settings().leadsClients() ? Optional.of(masterEndpoint) : Optional.empty());
     }
 
-    /// Shows all coordinators what is so now.
+    /// Publishes the current view to all coordinators.
     void changed() {
         version++;
         if (stale.isEmpty()) {
@@ -104,13 +104,13 @@ final class Cluster {
         }
     }
 
-    /// What a coordinator that begins is shown.
+    /// The view that a starting coordinator receives, which may be stale.
     View cachedView() {
         return stale.orElseGet(this::view);
     }
 
-    /// The watches bring nothing for that long. Then they have expired: a list shows what is so, and nothing of what
-    /// was in between. Writes go on, and the record is read live.
+    /// Stalls all watches for `nanos`. They then expire, and a relist returns the current state without the
+    /// intermediate changes. Writes still succeed, and the record is read uncached.
     void watchesStandStill(long nanos) {
         stale = Optional.of(view());
         sim.time().after(nanos, () -> {
@@ -119,7 +119,7 @@ final class Cluster {
         });
     }
 
-    // ------------------------------------------------------------------ what coordinators ask for
+    // ------------------------------------------------------------------ coordinator requests
 
     void create(String name, String revision) {
         if (pods.containsKey(name)) {
@@ -136,7 +136,7 @@ final class Cluster {
         start(pod, sim.startNanos());
     }
 
-    /// Asks it to end in good order.
+    /// Deletes the pod gracefully.
     void delete(String name) {
         pod(name).filter(pod -> !pod.isDeleting()).ifPresent(pod -> {
             pod.isToBeDeleted();
@@ -174,7 +174,7 @@ final class Cluster {
         }
     }
 
-    // ------------------------------------------------------------------ what becomes of pods
+    // ------------------------------------------------------------------ pod lifecycle
 
     private void start(Pod pod, long delay) {
         sim.time().after(delay, () -> {
@@ -196,9 +196,9 @@ final class Cluster {
         });
     }
 
-    /// The name is free again.
+    /// Removes the pod object, which frees its name.
     ///
-    /// @param keepsDisk the next pod of that name gets the same
+    /// @param keepsDisk whether the next pod of that name gets the same disk
     private void remove(Pod pod, boolean keepsDisk) {
         if (pod.isGone()) {
             return;
@@ -238,13 +238,13 @@ final class Cluster {
 
     // ------------------------------------------------------------------ faults
 
-    /// The process is gone; its machine starts another one on the same disk.
+    /// Kills the pod's process and restarts it on the same disk.
     void kill(Pod pod, boolean closesConnections) {
         end(pod, closesConnections);
         start(pod, sim.startNanos());
     }
 
-    /// The pod and its disk are gone.
+    /// Removes the pod and its disk.
     void destroy(Pod pod, boolean closesConnections) {
         end(pod, closesConnections);
         remove(pod, false);
@@ -257,7 +257,7 @@ final class Cluster {
         }
     }
 
-    /// The pod is gone, and its disk is kept for the next one of its name.
+    /// Removes the pod and keeps its disk for the next pod of that name.
     void evict(Pod pod) {
         end(pod, true);
         remove(pod, true);
@@ -269,7 +269,7 @@ final class Cluster {
                 .ifPresent(disk -> disk.attachesAt(sim.time().now() + nanos));
     }
 
-    /// The cluster forgets the pod, while its process lives on somewhere, on a disk that nobody will see again.
+    /// Removes the pod object while its process keeps running. Its disk is never reused.
     void orphan(Pod pod) {
         remove(pod, false);
     }

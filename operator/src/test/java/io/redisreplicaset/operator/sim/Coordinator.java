@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Whoever runs the coordinator's machine: it learns, asks [FailoverMachine], and carries out what comes back.
+/// A simulated coordinator: it observes the set, runs [FailoverMachine] and executes the returned actions.
 ///
-/// It may end, or be stopped for a while, at any moment, also between a decision and each of its actions. What is
-/// under way then still arrives.
+/// It can crash or freeze at any moment, including between a decision and any of its actions. Requests already in
+/// flight still arrive.
 final class Coordinator {
     private static final Instant EPOCH_OF_ITS_CLOCK = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -43,7 +43,7 @@ final class Coordinator {
     private String lastReason = "";
     private @Nullable Knowledge knowledge;
 
-    /// All that one incarnation knows.
+    /// The in-memory state of one incarnation (one run of the coordinator process).
     private final class Knowledge {
         final Map<String, Seen> seen = new LinkedHashMap<>();
         final CoordinatorHands hands;
@@ -90,17 +90,17 @@ final class Coordinator {
         return EPOCH_OF_ITS_CLOCK.plus(clockOffset).plusNanos(sim.time().now());
     }
 
-    /// Only between two incarnations: within one the clock is steady.
+    /// Shifts the clock. Call it only between incarnations, because the clock is monotonic within one.
     void clockJumps(Duration by) {
         clockOffset = clockOffset.plus(by);
     }
 
-    /// It has begun something that changes a node, a pod or the record.
+    /// Counts a started action that changes a data node, a pod or the record.
     void acted() {
         deeds++;
     }
 
-    /// How often it has [#acted], in all its incarnations.
+    /// The number of [#acted] calls across all incarnations.
     int deeds() {
         return deeds;
     }
@@ -113,7 +113,7 @@ final class Coordinator {
         return present;
     }
 
-    // ------------------------------------------------------------------ life
+    // ------------------------------------------------------------------ lifecycle
 
     void begin() {
         isAlive = true;
@@ -127,7 +127,7 @@ final class Coordinator {
         poll(mine);
     }
 
-    /// All that it knew and was about to do is gone.
+    /// Kills the coordinator, which loses its in-memory state and pending actions.
     void crash() {
         if (isAlive) {
             sim.trace().add(name, "crashes");
@@ -150,7 +150,7 @@ final class Coordinator {
         turns.forEach(Runnable::run);
     }
 
-    /// Does something as this incarnation, now or when the process goes on.
+    /// Runs `work` if that incarnation is still alive, deferring it while the process is frozen.
     void turn(int ofIncarnation, Runnable work) {
         if (!isAlive || ofIncarnation != incarnation) {
             return;
@@ -166,7 +166,7 @@ final class Coordinator {
         return incarnation;
     }
 
-    // ------------------------------------------------------------------ what it learns
+    // ------------------------------------------------------------------ observation
 
     void learnLater(int mine, SetRecord record) {
         fromApi.send(() -> turn(mine, () -> learn(record)));
@@ -204,7 +204,7 @@ final class Coordinator {
         thinkSoon();
     }
 
-    /// A node has something to tell: it is asked at once.
+    /// Polls a data node immediately, because it has signalled a change.
     void nudge(String node) {
         turn(incarnation, () -> known().hands.ask(node));
     }
@@ -238,7 +238,7 @@ final class Coordinator {
 
     // ------------------------------------------------------------------ deciding
 
-    /// Takes the next step, once for everything that is learnt in this instant.
+    /// Schedules one state machine step for all observations made at this instant.
     void thinkSoon() {
         if (!willThink) {
             willThink = true;

@@ -5,8 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Carries the actions of one incarnation of a coordinator out. An action that equals one still under way is not
-/// begun again.
+/// Executes the actions of one coordinator incarnation. An action equal to one still in flight is skipped.
 final class CoordinatorHands {
     private static final long API_PATIENCE = 2 * VirtualTime.SECOND;
 
@@ -24,9 +23,9 @@ final class CoordinatorHands {
         this.incarnation = owner.incarnation();
     }
 
-    /// Begins an action, a moment after it was decided.
+    /// Starts an action after a short delay.
     void take(Action action) {
-        // Simulated links have no handshake to do ahead.
+        // Expect is skipped: simulated links have no handshake to perform in advance.
         if (!(action instanceof Action.Expect) && underWay.add(action)) {
             sim.time().after(sim.handNanos(), () -> owner.turn(incarnation, () -> begin(action)));
         }
@@ -89,7 +88,7 @@ final class CoordinatorHands {
         owner.learn(sim.store().record());
     }
 
-    /// An action without an answer may be begun again after a while.
+    /// Times out an unanswered action, so that it can be retried.
     private void endsAtLast(Action action) {
         sim.time()
                 .after(

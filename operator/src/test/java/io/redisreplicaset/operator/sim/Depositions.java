@@ -4,8 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// When the mastership of each epoch came to its end: the moment at which a majority of its voters had promised a
-/// later one.
+/// Tracks when each epoch's master was deposed: the moment a majority of its voters had promised a later epoch.
 final class Depositions {
     private static final int MIN_VOTERS = 3;
 

@@ -4,8 +4,8 @@ import io.redisreplicaset.datanode.membership.NodeMeta;
 import java.io.IOException;
 import java.util.Optional;
 
-/// What outlives a process: `node.meta`, and the last snapshot. It may be slow for a while, or have no room for a
-/// snapshot, or take nothing at all.
+/// A simulated disk with `node.meta` and the last snapshot, which survive a restart. It can be temporarily slow, too
+/// full for a snapshot, or read-only.
 final class Disk {
     private static final String FULL = "No space left on device";
     private static final String READ_ONLY = "Read-only file system";
@@ -34,18 +34,18 @@ final class Disk {
         return now < slowUntil;
     }
 
-    /// Asked before anything is written. A full disk still takes a meta, which has its room since the first day.
+    /// Called before every write. A full disk still accepts `node.meta`, whose space is preallocated.
     ///
-    /// @throws IOException it takes nothing at this time
+    /// @throws IOException if the disk is read-only
     void requireWritable(long now) throws IOException {
         if (now < readOnlyUntil) {
             throw new IOException(READ_ONLY);
         }
     }
 
-    /// Asked before a snapshot is written.
+    /// Called before a snapshot is written.
     ///
-    /// @throws IOException it takes none at this time
+    /// @throws IOException if the disk is full or read-only
     void requireRoom(long now) throws IOException {
         requireWritable(now);
         if (now < fullUntil) {
@@ -69,7 +69,7 @@ final class Disk {
         saved = Optional.of(snapshot);
     }
 
-    /// A log takes the place of the snapshot.
+    /// Stores the AOF's content in place of the snapshot.
     void log(NodeData.Saved end, boolean vouches) {
         save(end);
         logVouches = vouches;
@@ -79,7 +79,7 @@ final class Disk {
         return logVouches;
     }
 
-    /// Its machine has to wait for it: until then no process starts on it.
+    /// Sets the time at which the volume attaches. No process starts on it before then.
     void attachesAt(long nanos) {
         attachedAt = nanos;
     }
@@ -88,7 +88,7 @@ final class Disk {
         return attachedAt;
     }
 
-    /// The id that names this disk; empty while nothing was written to it.
+    /// The node id stored on this disk, or an empty string before the first write.
     String nodeId() {
         return meta.map(NodeMeta::nodeId).orElse("");
     }

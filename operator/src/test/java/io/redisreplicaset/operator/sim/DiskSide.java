@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A process's way to its disk: the node's own [MetaQueue], over a disk that takes its time and may refuse.
+/// Disk I/O of a simulated data node: the production [MetaQueue] on a disk that has latency and can fail.
 ///
-/// A write is on the disk some time before the process hears of it, and in between it may be killed.
+/// A write becomes durable some time before the process sees it complete, and the process can be killed in between.
 final class DiskSide {
     private final Sim sim;
     private final NodeProcess node;
     private final MetaQueue queue = new MetaQueue();
     private final List<Waiting> waiting = new ArrayList<>();
 
-    /// What the disk is at work on; whoever waits for the disk comes behind it.
+    /// The write in progress. A synchronous write completes it first.
     private Runnable underWay = () -> {};
 
-    /// @param answer hears why the disk refused; empty where it did not
+    /// @param answer receives the disk error, or empty on success
     private record Waiting(long number, Consumer<Optional<String>> answer) {}
 
-    /// The save at the end could not be done.
+    /// The save at shutdown failed.
     static final class Unsaved extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -48,7 +48,7 @@ final class DiskSide {
         sim.rules().persisted(node);
     }
 
-    /// @return why the disk refuses; empty where it does not
+    /// @return the disk error, or an empty string on success
     private String tryToStore(NodeMeta meta) {
         try {
             store(meta);
@@ -71,9 +71,9 @@ final class DiskSide {
         NodeMeta meta = next.get();
         boolean isSlow = disk().isSlow(sim.time().now());
         if (sim.isCalm() && !isSlow) {
-            // Still the turn that asked, which tells of its own deeds.
+            // Completes in the requesting event-loop iteration, which reports its own changes.
             if (queue.ended(tryToStore(meta), node.now())) {
-                // A master that hands over lets its clients go only by this answer.
+                // In a switchover, only this result makes the master hand off its clients.
                 node.carryOut(node.membership().persisted(meta, node.now()).stream()
                         .filter(Effect.HandOffClients.class::isInstance)
                         .toList());
@@ -105,7 +105,7 @@ final class DiskSide {
         begin();
     }
 
-    /// The last write of a process that ends.
+    /// Writes the metadata synchronously at shutdown.
     void writeNow(NodeMeta meta) {
         finish();
         try {
@@ -126,7 +126,7 @@ final class DiskSide {
         disk().save(node.data().save());
     }
 
-    /// Answers when the disk has all that the node must remember by now, or has refused it.
+    /// Calls `answer` once all metadata queued so far is durable or has failed to write.
     void whenRemembered(Consumer<Optional<String>> answer) {
         waiting.add(new Waiting(queue.newestNumber(), answer));
         answerWhoCanBe();
@@ -148,7 +148,7 @@ final class DiskSide {
         }
     }
 
-    /// On the node's clock; `Long.MAX_VALUE` for never.
+    /// The next deadline on the node's clock, or `Long.MAX_VALUE` if there is none.
     long nextDeadlineNanos() {
         long nanos = queue.idleNanos(node.now());
         return nanos == Long.MAX_VALUE ? nanos : node.now() + nanos;

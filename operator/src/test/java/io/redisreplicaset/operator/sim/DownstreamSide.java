@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The upstream's side of replication: everyone who follows this node.
+/// The upstream's side of replication: serves the replicas of a simulated data node.
 final class DownstreamSide {
     private final Sim sim;
     private final NodeProcess node;
@@ -27,7 +27,7 @@ final class DownstreamSide {
         return replica;
     }
 
-    /// Lets go of all, so that they come back and learn what has changed.
+    /// Disconnects all replicas, so that they reconnect and pick up the change.
     void dropAll() {
         for (Replica replica : List.copyOf(replicas)) {
             replica.drop();
@@ -45,14 +45,14 @@ final class DownstreamSide {
         replicas.clear();
     }
 
-    /// Sends every replica what it does not have yet.
+    /// Sends each replica the entries that it lacks.
     void pump() {
         for (Replica replica : replicas) {
             replica.pump();
         }
     }
 
-    /// The node's clock of one tick a second.
+    /// The once-per-second replication timer, for pings and link timeouts.
     void everySecond() {
         node.turnAfter(VirtualTime.SECOND, () -> {
             if (node.mainThread().isOccupied()) {
@@ -76,7 +76,7 @@ final class DownstreamSide {
     private final class Replica implements Wire.End<OfReplication> {
         private final Wire<OfReplication> wire;
         private Optional<ReplicaHello> hello = Optional.empty();
-        /// The last entry that it was sent; null before it gets the stream.
+        /// The last entry sent to this replica, or null before the replication stream starts.
         private @Nullable Entry cursor;
         private long lastHeard = node.now();
 

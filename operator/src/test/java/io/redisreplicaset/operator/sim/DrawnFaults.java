@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// Everything that goes wrong in a run, and what users and rollouts do meanwhile, by chance.
+/// Injects random faults, spec changes and rollouts into a run.
 final class DrawnFaults implements Faults {
     private static final Network.Weather STORM = new Network.Weather(VirtualTime.MS, 900 * VirtualTime.MS, 30, 20);
 
@@ -54,7 +54,7 @@ final class DrawnFaults implements Faults {
         return isItsTime;
     }
 
-    /// Nothing more happens, and all that can be mended is.
+    /// Stops injecting faults and repairs all recoverable ones.
     void end() {
         isOver = true;
         sim.trace().add("-", "END", "of all faults");
@@ -134,13 +134,13 @@ final class DrawnFaults implements Faults {
     }
 
     private Optional<NodeProcess> anyProcess() {
-        // Half of the time the master, or nearly all faults would hit those where they teach little.
+        // Pick a master half of the time. Otherwise most faults would hit replicas, which reveals little.
         List<NodeProcess> all = sim.cluster().processes();
         List<NodeProcess> masters = all.stream().filter(NodeProcess::isMaster).toList();
         return random.nextBoolean() && !masters.isEmpty() ? any(masters) : any(all);
     }
 
-    /// Somebody to be hurt, unless too many are already.
+    /// Picks a process to fail, unless too many have already failed.
     private Optional<NodeProcess> victim() {
         return mix.isGentle() && new Prospects(sim).hurt() >= new Prospects(sim).bearable()
                 ? Optional.empty()
@@ -291,7 +291,8 @@ final class DrawnFaults implements Faults {
         sim.wants(intent -> IntentChange.replicas(intent, replicas));
     }
 
-    /// @param withAllNodes the set is deleted with them, and created again on its disks; some come late
+    /// @param withAllNodes whether the set is deleted with its pods and recreated on its disks, some of which
+    ///     attach late
     private void forget(boolean withAllNodes) {
         for (Pod pod : withAllNodes ? List.copyOf(sim.cluster().pods()) : List.<Pod>of()) {
             if (random.nextInt(3) == 0) {

@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One command of a history, and through its predecessor all before it: who holds an entry holds a whole data set,
-/// and a snapshot is a reference. Two entries are the same only where they are the same object; whether they stand
-/// for the same bytes is what [#hash] tells.
+/// One command in a replication stream, linked to its predecessor. An entry therefore represents a whole data set, and
+/// a snapshot is a reference to one. Equality is by identity; [#hash] shows whether two entries represent the same
+/// bytes.
 final class Entry {
-    /// What a command does.
+    /// The payload of an entry.
     sealed interface Content {
-        /// A client's; the number is its only one in all of a run.
+        /// A client write, whose id is unique within a run.
         record Write(int id) implements Content {}
 
         record Marker(HistoryMarker marker) implements Content {}
 
-        /// A master's sign of life in the stream.
+        /// The master's keepalive in the replication stream.
         record Ping() implements Content {}
 
-        /// What an empty history ends with.
+        /// The placeholder entry of an empty replication stream.
         record Nothing() implements Content {}
     }
 
@@ -56,7 +56,7 @@ final class Entry {
         return new Entry(this, next, end, latest, write, mix(hash * 31 + end * 7 + next.hashCode()));
     }
 
-    /// The same position with nothing before it, for the mutation that throws data away too early.
+    /// An entry at the same offset without predecessors, for the mutation that discards data too early.
     Entry emptied() {
         return new Entry(null, new Content.Nothing(), endOffset, marker, 0, hash);
     }
@@ -78,12 +78,12 @@ final class Entry {
         return before == null ? 0 : (int) (endOffset - before.endOffset);
     }
 
-    /// The last one in this history, this entry included.
+    /// The latest epoch marker up to and including this entry.
     Optional<HistoryMarker> marker() {
         return marker;
     }
 
-    /// The epoch that it belongs to; 0 before the first marker.
+    /// The epoch of this entry, or 0 before the first marker.
     long epoch() {
         return marker.map(HistoryMarker::epoch).orElse(0L);
     }
@@ -92,7 +92,7 @@ final class Entry {
         return marker.map(HistoryMarker::rootEpoch).orElse(0L);
     }
 
-    /// What a read would show; 0 for nothing.
+    /// The id of the latest write, which a read returns, or 0 if there is none.
     int lastWrite() {
         return lastWrite;
     }
@@ -101,12 +101,12 @@ final class Entry {
         return lastWrite == 0;
     }
 
-    /// Of all content up to here.
+    /// A hash of the replication stream up to and including this entry.
     long hash() {
         return hash;
     }
 
-    /// The entries behind `cursor`, which this history holds, in order.
+    /// The entries after `cursor`, oldest first. The cursor must be in this replication stream.
     List<Entry> since(Entry cursor) {
         List<Entry> entries = new ArrayList<>();
         for (Entry at = this; at.before != null && !at.equals(cursor); at = at.before) {
@@ -124,7 +124,7 @@ final class Entry {
         return at.endOffset == offset ? Optional.of(at) : Optional.empty();
     }
 
-    /// All writes up to here.
+    /// The ids of all writes up to and including this entry.
     BitSet writes() {
         BitSet ids = new BitSet();
         for (Entry at = this; at.before != null; at = at.before) {

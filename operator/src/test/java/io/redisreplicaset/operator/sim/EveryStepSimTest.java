@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Every [Mishap] after every deed of every [Undertaking], while a client writes. A run is the same each time, so
-/// "after the n-th deed" names a place, and all places are visited. No rule may break, and the set must get where it
-/// was going with nobody's help.
+/// Injects every [Mishap] after every coordinator action of every [Undertaking], while a client writes. Runs are
+/// deterministic, so "after the n-th action" identifies an injection point, and all points can be covered. No invariant
+/// may be violated, and the operation must finish without intervention.
 ///
-/// All of it takes half a minute: `-Dsim.stride=1`, as `make release` runs it. Else the kill comes after every deed,
-/// and each other mishap after every fifth.
+/// Full coverage takes half a minute with `-Dsim.stride=1`, which `make release` uses. By default the kill is injected
+/// after every action, and each other fault after every fifth.
 final class EveryStepSimTest {
     private static final int STRIDE = Integer.getInteger("sim.stride", 5);
 
@@ -76,7 +76,7 @@ final class EveryStepSimTest {
 
     private static void takeAWrite(Schedule at, Undertaking undertaking) {
         if (undertaking == Undertaking.HIBERNATION) {
-            // Only the next master shows that nothing was lost.
+            // Lost writes can be detected only once there is a master again.
             Undertaking.WAKING_UP.cause(at).run();
             finish(at, Undertaking.WAKING_UP);
         }

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Many seeds, each with its own set and its own mix of faults.
+/// Runs the simulation with many seeds, each with its own set and mix of faults.
 ///
-/// `-Dsim.first=<seed> -Dsim.seeds=<count>` runs others: one, to see a failure again, or any number.
+/// `-Dsim.first=<seed> -Dsim.seeds=<count>` selects other seeds, for example a single one to reproduce a failure.
 final class FailoverSimTest {
     private static final long FIRST = Long.getLong("sim.first", 1);
     private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
 
-    /// How one seed came out.
+    /// The result of one seed.
     private record Outcome(Optional<End> end, Optional<Throwable> failure, Map<Reason, Integer> events, int answers) {}
 
     private static Outcome run(long seed) {
@@ -55,7 +55,7 @@ final class FailoverSimTest {
         }
     }
 
-    /// A simulation that is silent because nothing happens in it proves nothing.
+    /// Asserts that the runs reached the important events. A simulation in which nothing happens proves nothing.
     private static void reachedWhatMatters(List<Outcome> outcomes) {
         Map<Reason, Integer> events = new EnumMap<>(Reason.class);
         outcomes.forEach(
@@ -96,7 +96,7 @@ final class FailoverSimTest {
         }
     }
 
-    /// Every clock of every process is years off, each by another amount, and nothing happens otherwise.
+    /// Skews each process's clock by a different number of years. The trace must not change.
     @Test
     void no_decision_compares_the_clocks_of_two_processes() {
         for (long seed = 1; seed <= 20; seed++) {

@@ -5,11 +5,11 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/// Which faults a run has, and how often: each seed draws its own mix, since some faults are found only where
-/// others leave room for them.
+/// The kinds and rates of faults in a run. Each seed draws its own mix, because some faults expose bugs only when
+/// others are absent.
 ///
-/// @param meanMillis between two faults of a kind; kinds that are absent do not happen
-/// @param isGentle never more nodes are hurt at once than the set can bear
+/// @param meanMillis the mean time between two faults of a kind; absent kinds never occur
+/// @param isGentle whether simultaneous node failures stay within the number that the set tolerates
 record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather weather) {
     enum Kind {
         CUT_NODE,
@@ -32,7 +32,7 @@ record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather we
         UPDATE,
         /// The set's status is gone.
         FORGET,
-        /// The set is deleted and created again on its disks, of which some come late.
+        /// The set is deleted and recreated on its disks, some of which attach late.
         CREATE_AGAIN,
         SAVE,
         SLOW_DISK,
@@ -47,7 +47,7 @@ record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather we
     }
 
     FaultMix {
-        // In the order of the kinds, so that a mix reads the same each time.
+        // An EnumMap keeps the order of the kinds deterministic.
         meanMillis = Collections.unmodifiableMap(new EnumMap<>(meanMillis));
     }
 
@@ -55,7 +55,7 @@ record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather we
         Map<Kind, Long> means = new EnumMap<>(Kind.class);
         int percent = 15 + random.nextInt(45);
         for (Kind kind : Kind.values()) {
-            // Whatever hits the whole set leaves little to be seen of the rest.
+            // Faults that hit the whole set mask the others, so they are rare.
             boolean isRare = kind == Kind.FORGET || kind == Kind.CREATE_AGAIN;
             boolean happens = kind == Kind.SAVE || random.nextInt(isRare ? 400 : 100) < percent;
             long mean = random.nextLong(1_000, 15_000);
@@ -64,7 +64,7 @@ record FaultMix(Map<Kind, Long> meanMillis, boolean isGentle, Network.Weather we
             }
         }
         if (means.containsKey(Kind.FORGET) || means.containsKey(Kind.CREATE_AGAIN)) {
-            // What neither the record nor a disk remembers, nobody can know.
+            // Losing both the record and a disk would destroy information that cannot be recovered.
             means.remove(Kind.LOSE_DISK);
             means.remove(Kind.ORPHAN);
         }

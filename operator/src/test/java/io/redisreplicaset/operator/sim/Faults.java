@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.datanode.membership.Effect;
 
-/// What goes wrong in the middle of a turn; all else comes from outside, as events.
+/// Injects faults in the middle of an event-loop iteration. All other faults arrive as scheduled events.
 interface Faults {
     Faults NONE = (process, effect) -> false;
 

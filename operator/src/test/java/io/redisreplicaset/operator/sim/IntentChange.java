@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// What a user changes in the resource.
+/// Applies a user's edits to the desired state.
 final class IntentChange {
     private IntentChange() {}
 

@@ -33,8 +33,8 @@ final class KeptVolumesSimTest {
         return at.node(master).data().end().writes().get(write);
     }
 
-    /// n-0 and n-2 hold a write. n-0 is killed and comes back with less, n-1 never had it, and the volume of n-2 comes
-    /// when the patience of a first start is over.
+    /// n-0 and n-2 hold a write. n-0 is killed and restarts with less data, n-1 never had the write, and the volume
+    /// of n-2 attaches after the bootstrap timeout.
     @Test
     void a_volume_that_comes_late_and_holds_the_most_is_waited_for() {
         int write = write("n-0", "n-1");
@@ -53,8 +53,9 @@ final class KeptVolumesSimTest {
         assertThat(masterHolds(write)).isTrue();
     }
 
-    /// Two volumes were replaced by new ones, which is more than the set can bear. The third comes late, and its data
-    /// began in epoch 1, as that of any set: it must be told from the new data, and stay on its disk.
+    /// Two volumes are replaced by empty ones, which is more than the set tolerates. The third attaches late. Its
+    /// data began in epoch 1, like that of any set, but must be distinguished from the new data and stay on its
+    /// disk.
     @Test
     void new_volumes_do_not_replace_the_data_of_one_that_comes_late() {
         at.sim().rules().ignore(Rules.Rule.NO_OK_IS_LOST);
@@ -96,7 +97,7 @@ final class KeptVolumesSimTest {
                 .anyMatch(peer -> peer.host().equals(pod.host()));
     }
 
-    /// The master has begun an epoch that nobody else has heard of, when it is cut off and the record is lost.
+    /// The master is partitioned, and the record lost, just after it begins an epoch that no other node knows.
     @Test
     void an_epoch_that_nobody_who_answers_has_heard_of_is_not_begun_twice() {
         at.sim().wants(intent -> IntentChange.replicas(intent, 2));
@@ -114,8 +115,8 @@ final class KeptVolumesSimTest {
         at.settled();
     }
 
-    /// n-0 and n-2 hold a write. n-2 is scaled away, and the status is lost before the two that are left have committed
-    /// that. Then n-0 dies: of two voters one elects, and n-1 must not be enough.
+    /// n-0 and n-2 hold a write. n-2 is scaled away, and the status is lost before the other two commit the voter
+    /// change. Then n-0 dies. One of two voters can normally elect a master, but here n-1 must not be enough.
     @Test
     void a_change_of_voters_that_was_under_way_when_the_status_was_lost_is_not_taken_for_done() {
         int write = write("n-0", "n-1");
@@ -131,8 +132,9 @@ final class KeptVolumesSimTest {
         assertThat(isBlocked || masterHolds(write)).isTrue();
     }
 
-    /// n-0 was cut off in epoch 2, in which n-1, n-3 and n-4 hold a write. The status is lost, and those three do not
-    /// answer. n-0 still calls itself master; only n-2, which holds nothing, has promised more.
+    /// n-0 is partitioned during epoch 2, in which n-1, n-3 and n-4 hold a write. The status is lost, and those
+    /// three are unreachable. n-0 still reports itself as master. Only n-2, which holds nothing, shows a promise of
+    /// a later epoch.
     @Test
     void a_master_that_was_deposed_long_ago_is_not_believed_alone_when_the_status_is_lost() {
         Schedule five = new Schedule(SimSettings.of(5, Durability.QUORUM), Mutation.NONE).begun();
@@ -153,8 +155,8 @@ final class KeptVolumesSimTest {
         five.pass(30_000);
     }
 
-    /// n-0 was master of epoch 1, and n-1 and n-2 hold a write of epoch 2. A status of epoch 1 comes back from a backup
-    /// when only n-0 answers, which has just heard that its time is over.
+    /// n-0 was master of epoch 1, and n-1 and n-2 hold a write of epoch 2. A status of epoch 1 is restored from a
+    /// backup while only n-0 is reachable, which has just learned that it was deposed.
     @Test
     void a_master_that_was_deposed_is_not_elected_by_its_own_promise_when_an_old_status_comes_back() {
         SetRecord old = at.sim().store().record();

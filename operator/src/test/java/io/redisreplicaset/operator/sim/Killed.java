@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
-/// Ends the turn of a process that was killed in the middle of it.
+/// Aborts the current event-loop iteration of a killed process.
 final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1;
 

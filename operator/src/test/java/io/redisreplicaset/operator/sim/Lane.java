@@ -3,7 +3,7 @@ package io.redisreplicaset.operator.sim;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// One direction of a connection: everything arrives, in order, and waits while the way is cut.
+/// One direction of a connection. Delivery is reliable and ordered, and is delayed during a partition.
 final class Lane {
     private record Parcel(long at, Runnable arrival) {}
 
@@ -25,7 +25,7 @@ final class Lane {
         network.time().at(lastAt, this::deliver);
     }
 
-    /// Hands over what is due.
+    /// Delivers the messages that are due.
     void deliver() {
         for (Parcel first = parcels.peekFirst();
                 first != null && first.at() <= network.time().now();

@@ -3,8 +3,8 @@ package io.redisreplicaset.operator.sim;
 import java.io.IOException;
 import java.util.Optional;
 
-/// A process's append-only file under durability QuorumFsync. One batch is under way at a time; a process that is
-/// killed loses what the disk has not taken, as in a power cut, and may not have heard of what it has taken.
+/// The simulated AOF under durability QuorumFsync, with one batch in flight at a time. A killed process loses data that
+/// was not fsynced, as in a power cut, and may not have seen its last fsync complete.
 final class LogSide {
     /// An fsync takes at least this long, so that it is often slower than the network.
     private static final long MIN_NANOS = 3 * VirtualTime.MS;
@@ -26,7 +26,7 @@ final class LogSide {
         return trouble;
     }
 
-    /// Of what this process has seen fsynced; -1 for nothing.
+    /// The epoch of the last batch that this process knows to be fsynced, or -1 if there is none.
     long storedEpoch() {
         return stored.map(batch -> batch.saved.end().epoch()).orElse(-1L);
     }

@@ -64,7 +64,7 @@ final class MainThread {
         });
     }
 
-    /// Ends the command, and runs what has waited for it.
+    /// Ends the long command and runs the tasks queued behind it.
     void finish() {
         if (isOccupied()) {
             work = Work.NONE;
@@ -76,21 +76,22 @@ final class MainThread {
         }
     }
 
-    /// On a fence, and on SIGTERM.
+    /// Kills a script that has not written. Called on FENCE and on SIGTERM.
     void killScript() {
         if (work == Work.KILLABLE_SCRIPT) {
             finish();
         }
     }
 
-    /// A heartbeat was answered by the master of `epoch`. If that is a successor, the script's writes are void anyway.
+    /// Handles a heartbeat reply from the master of `epoch`. If that is a later master, a writing script is ended,
+    /// because its writes will be discarded anyway.
     void heardMaster(long epoch) {
         if (work == Work.WRITING_SCRIPT && epoch > node.data().end().epoch()) {
             finish();
         }
     }
 
-    /// An event-loop iteration that has to wait for a long command.
+    /// Runs `task` in an event-loop iteration, after any long command has finished.
     void run(Runnable task) {
         node.turn(() -> {
             if (isOccupied()) {

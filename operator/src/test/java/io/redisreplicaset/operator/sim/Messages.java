@@ -7,11 +7,11 @@ import io.redisreplicaset.datanode.replication.PsyncRequest;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.List;
 
-/// What is said on the three kinds of connections.
+/// The messages on replication, heartbeat and client connections.
 final class Messages {
     private Messages() {}
 
-    /// Between a replica and its upstream; the names are those of the commands and answers.
+    /// Messages between a replica and its upstream, named after the real commands and replies.
     sealed interface OfReplication {
         record Hello(ReplicaHello hello) implements OfReplication {}
 
@@ -21,7 +21,7 @@ final class Messages {
 
         record Psync(PsyncRequest request) implements OfReplication {}
 
-        /// @param end the last entry that both should have, to see that they do
+        /// @param end the last entry that both sides should hold, sent so that this can be verified
         record Continue(ReplicationId id, Entry end) implements OfReplication {}
 
         record FullResync() implements OfReplication {}
@@ -41,27 +41,27 @@ final class Messages {
         }
     }
 
-    /// Between two nodes.
+    /// Heartbeat messages between two data nodes.
     sealed interface OfHeartbeat {
         record Question(String nodeId, long promisedEpoch) implements OfHeartbeat {}
 
         record Answer(HeartbeatAnswer answer) implements OfHeartbeat {}
     }
 
-    /// Between a client and a node.
+    /// Messages between a client and a data node.
     sealed interface OfClient {
-        /// @param id of what is written; 0 for a read
+        /// @param id the id of the write, or 0 for a read
         record Command(int id) implements OfClient {
             boolean isWrite() {
                 return id > 0;
             }
         }
 
-        /// @param value what a read saw; 0 for nothing
-        /// @param epoch in which this was answered, which may be later than the one that it was executed in
+        /// @param value the write id that a read returned, or 0 if there is none
+        /// @param epoch the epoch in which the reply was sent, which may be later than that of the execution
         record Done(int value, boolean byMaster, long epoch) implements OfClient {}
 
-        /// Not executed.
+        /// The command was not executed.
         record Refused(String error) implements OfClient {}
     }
 }

@@ -2,21 +2,21 @@ package io.redisreplicaset.operator.sim;
 
 import java.time.Duration;
 
-/// What can befall an operator. Each passes by itself.
+/// Transient faults of the operator.
 enum Mishap {
-    /// What it has sent still arrives; what it had only decided does not.
+    /// Requests already sent still arrive. Actions that were only decided are lost.
     IS_KILLED(1),
-    /// Longer than any pause, attempt or shutdown waits for it.
+    /// The operator is down for longer than any write pause, failover attempt or shutdown waits.
     IS_GONE_FOR_LONG(15),
-    /// The next process finds the times in the record a day in its future.
+    /// After the restart, the timestamps in the record are a day ahead of the operator's clock.
     COMES_BACK_A_DAY_EARLIER(1),
     COMES_BACK_A_DAY_LATER(1),
-    /// Another one takes over. Then the first goes on with what it had decided, and both are at work.
+    /// The operator freezes and another takes over. The first then resumes its pending actions, and both run.
     STANDS_STILL_WHILE_ANOTHER_LEADS(12),
-    /// The nodes still answer. Writes that were on their way arrive afterwards.
+    /// The data nodes stay reachable. API writes in flight arrive after the partition heals.
     LOSES_THE_API_SERVER(60),
     HAS_A_STALE_CACHE(15),
-    /// The next process is served by an API server that is behind.
+    /// The restarted operator reads from a stale API server.
     IS_KILLED_AND_BEGINS_WITH_A_STALE_CACHE(15);
 
     private final int seconds;
@@ -29,7 +29,7 @@ enum Mishap {
         return seconds * VirtualTime.SECOND;
     }
 
-    /// @param other does not run, and may take over
+    /// @param other a stopped coordinator that may take over
     void befall(Sim sim, Coordinator leader, Coordinator other) {
         sim.trace().add(leader.name(), name());
         Runnable end = switch (this) {
@@ -58,7 +58,7 @@ enum Mishap {
         sim.time().after(nanos(), end);
     }
 
-    /// @return what starts it again
+    /// @return the task that restarts the coordinator
     private static Runnable kill(Coordinator leader, Duration clockJump) {
         leader.crash();
         leader.clockJumps(clockJump);

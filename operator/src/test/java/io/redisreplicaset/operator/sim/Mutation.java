@@ -10,39 +10,39 @@ import io.redisreplicaset.operator.topology.SetRecord;
 import java.util.List;
 import java.util.Optional;
 
-/// One thing done wrong on purpose, between a machine and its world. Whatever is not overridden is done right; the
-/// machines themselves are never touched.
+/// A deliberate bug injected between a state machine and its environment. The default methods behave correctly, and the
+/// state machines themselves are never modified.
 interface Mutation {
     Mutation NONE = new Mutation() {};
 
-    /// Whether the node's shell does what its machine asks for.
+    /// Whether the data node executes an effect that its state machine requested.
     ///
-    /// @param all the effects that it was asked for together
+    /// @param all all effects of the same batch
     default boolean carriesOut(Effect effect, List<Effect> all) {
         return true;
     }
 
-    /// What reaches the disk where `meta` should.
+    /// The metadata that is written to disk in place of `meta`.
     default NodeMeta written(NodeMeta meta, Optional<NodeMeta> onDisk) {
         return meta;
     }
 
-    /// The id under which a new disk enters the set; empty for one of its own.
+    /// The node id with which a new disk joins the set, or empty for a fresh id.
     default Optional<String> idOfNewDisk(Optional<String> idOfTheDiskBefore) {
         return Optional.empty();
     }
 
-    /// What a node says of itself.
+    /// The status that a data node reports.
     default NodeStatus told(NodeStatus status, SetIntent intent) {
         return status;
     }
 
-    /// What the coordinator decides by.
+    /// The view that the coordinator bases its decision on.
     default ClusterView seen(ClusterView view) {
         return view;
     }
 
-    /// What the coordinator does.
+    /// The action that the coordinator executes in place of `action`.
     default Action done(Action action, SetIntent intent) {
         return action;
     }
@@ -52,7 +52,7 @@ interface Mutation {
         return true;
     }
 
-    /// Whether a master's messages wait for their offset, as its replies do.
+    /// Whether a master holds Pub/Sub messages until their offset is committed, as it does replies.
     default boolean holdsMessages() {
         return true;
     }

@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Every mistake is noticed: by what it costs, in a course of events written for it, and the more frequent ones by
-/// chance as well.
+/// Every injected bug is detected by the damage that it causes in a scripted scenario. The more frequently triggered
+/// ones are also detected by random runs.
 final class MutationSimTest {
-    /// These are broken as soon as the mistake is made. The schedules look at the end only: a lost write.
+    /// Invariants that an injected bug violates immediately. The scenarios ignore them and check only the
+    /// consequence, a lost write.
     private static final Rule[] MEANS = {
         Rule.PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD, Rule.NOTHING_GOES_BACK, Rule.THE_RECORD_GOES_FORWARD
     };
@@ -65,7 +66,7 @@ final class MutationSimTest {
                 .hasMessageEndingWith("Again: -Dsim.first=1 -Dsim.seeds=1");
     }
 
-    /// The rule that the first seed breaks which breaks any.
+    /// The invariant violated by the first seed that violates any.
     private static Optional<Rule> noticedBy(Wrong wrong) {
         return LongStream.rangeClosed(1, MAX_SEEDS)
                 .mapToObj(seed -> brokenRule(seed, wrong))
@@ -76,7 +77,7 @@ final class MutationSimTest {
     private static Optional<Rule> brokenRule(long seed, Wrong wrong) {
         try {
             SimRun run = new SimRun(seed, wrong);
-            // A lost write may break this one a moment earlier.
+            // A lost write may violate this invariant just before the expected one.
             run.sim().rules().ignore(Rule.NO_MESSAGE_IS_UNDONE);
             run.run();
             return Optional.empty();

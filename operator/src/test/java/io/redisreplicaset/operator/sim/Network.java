@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/// Who can reach whom, how long it takes, and what gets lost on the way. Hosts are names; a cut has a direction.
+/// A simulated network with partitions, latency and loss. Hosts are identified by name, and partitions are directional.
 ///
-/// Two kinds of traffic: a [Lane] is one direction of a connection, in order and without loss, and only waits
-/// while it is cut; a datagram may be lost, doubled, and overtaken.
+/// There are two kinds of traffic. A [Lane] is one direction of a connection: ordered, lossless, and only delayed by a
+/// partition. A datagram can be lost, duplicated or reordered.
 final class Network {
-    /// @param lossPercent of datagrams
-    /// @param doublePercent of datagrams
+    /// @param lossPercent the share of datagrams that are lost
+    /// @param doublePercent the share of datagrams that are duplicated
     record Weather(long leastNanos, long mostNanos, int lossPercent, int doublePercent) {
         static final Weather CALM = new Weather(VirtualTime.MS, VirtualTime.MS, 0, 0);
     }
@@ -24,7 +24,7 @@ final class Network {
     private final VirtualTime time;
     private final SplittableRandom random;
     private final Set<Cut> cuts = new LinkedHashSet<>();
-    /// Machines that have failed, and what is tried until they are back.
+    /// The hosts that are down, each with the tasks to run when it recovers.
     private final Map<String, List<Runnable>> down = new HashMap<>();
     private final List<Lane> waiting = new ArrayList<>();
     private Weather weather = Weather.CALM;
@@ -70,7 +70,7 @@ final class Network {
         resume();
     }
 
-    /// A machine fails.
+    /// Marks a host as down.
     void goesDown(String host) {
         down.putIfAbsent(host, new ArrayList<>());
     }
@@ -82,7 +82,7 @@ final class Network {
         }
     }
 
-    /// Now, or when the machine is back.
+    /// Runs `then` now if the host is up, otherwise when it recovers.
     void whenUp(String host, Runnable then) {
         List<Runnable> tried = down.get(host);
         if (tried == null) {
@@ -98,7 +98,7 @@ final class Network {
         lanes.forEach(Lane::deliver);
     }
 
-    /// To be told when a cut is healed.
+    /// Registers a blocked lane, which retries delivery when a partition heals.
     void waits(Lane lane) {
         waiting.add(lane);
     }
@@ -108,7 +108,7 @@ final class Network {
         return weather.leastNanos() + (spread <= 0 ? 0 : random.nextLong(spread));
     }
 
-    /// Arrives once, not at all, or twice.
+    /// Sends a datagram, which arrives once, twice or not at all.
     void datagram(String from, String to, Runnable arrival) {
         if (isCut(from, to) || happens(weather.lossPercent())) {
             return;

@@ -7,12 +7,11 @@ import io.redisreplicaset.operator.topology.RejectedCommand;
 import java.time.Instant;
 import java.util.Optional;
 
-/// One request of a coordinator to a node, for its status or with a command before it, up to its answer or to the
-/// end of patience. Whatever comes later than that is not heard any more.
+/// One status request from a coordinator to a data node, optionally preceded by a command. It ends with the reply or a
+/// timeout, and later replies are ignored.
 final class NodeCall {
     private static final long PATIENCE = 300 * VirtualTime.MS;
 
-    /// What came back.
     private record Reply(NodeStatus status, Optional<String> error) {}
 
     private final Sim sim;
@@ -25,7 +24,7 @@ final class NodeCall {
     private final Instant sentAt;
     private boolean isOver;
 
-    /// @param afterwards done as soon as it is over, in whatever way
+    /// @param afterwards runs when the call ends, whatever the outcome
     NodeCall(Sim sim, Coordinator caller, Cluster.PodView pod, Optional<NodeCommand> command, Runnable afterwards) {
         this.sim = sim;
         this.caller = caller;
@@ -42,7 +41,7 @@ final class NodeCall {
         sim.time().after(PATIENCE, () -> end(() -> unknown("no answer")));
     }
 
-    /// At the node.
+    /// Handles the request's arrival at the data node.
     private void arrive() {
         sim.cluster().processAt(host).ifPresentOrElse(process -> process.turn(() -> serve(process)), this::refuse);
     }
@@ -67,7 +66,8 @@ final class NodeCall {
         return error;
     }
 
-    /// Somebody else may have been promised more while the disk was at work.
+    /// Rechecks the promise, because the node may have promised a later epoch to another coordinator during the
+    /// disk write.
     private Optional<String> outdated(NodeProcess process) {
         return command.flatMap(asked -> asked.outdated().apply(process)).map(Outcome.Refused::error);
     }

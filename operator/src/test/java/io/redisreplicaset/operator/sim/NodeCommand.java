@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A command of the node protocol, and what the node's machine does with it.
+/// A command of the node protocol and its call into the data node's state machine.
 ///
-/// @param epoch the one that it names; 0 for none
-/// @param outdated why what it did can't be told any more once the disk has it; empty where it can
+/// @param epoch the command's epoch argument, or 0 if it has none
+/// @param outdated returns a refusal if the result has been superseded by the time it is durable, otherwise empty
 record NodeCommand(
         String node,
         String word,
@@ -21,7 +21,7 @@ record NodeCommand(
         this(node, word, epoch, run, _ -> Optional.empty());
     }
 
-    /// Answered only when it is on disk.
+    /// Whether the reply must wait until the command's result is on disk.
     boolean mustBeRemembered() {
         return word.equals("FENCE") || word.equals("FOLLOW");
     }

@@ -7,10 +7,10 @@ import io.redisreplicaset.datanode.replication.ReplicationHistory;
 import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 
-/// A process's data, the history that it is, and the part of the stream that is kept for others. The decisions are
-/// the node's own: [ReplicationHistory].
+/// The data, replication stream and backlog of a simulated data node. The production [ReplicationHistory] makes the
+/// sync decisions.
 final class NodeData {
-    /// What a snapshot on disk, or on its way to a replica, holds.
+    /// The content of a snapshot, on disk or in a full sync.
     record Saved(Entry end, ReplicationId id) {}
 
     private final long backlogBytes;
@@ -63,7 +63,7 @@ final class NodeData {
         backlogFrom = end.endOffset() + 1;
     }
 
-    /// For the mutation that throws data away too early: nothing of it is left, and everybody still thinks so.
+    /// Drops the data but keeps its offset and marker, for the mutation that discards data too early.
     void thrownAway() {
         end = end.emptied();
     }

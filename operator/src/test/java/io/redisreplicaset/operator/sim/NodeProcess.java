@@ -14,11 +14,11 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.List;
 import java.util.Optional;
 
-/// One run of the node's program: the real [NodeMembership], and around it as much of a data node as it takes to
-/// carry its effects out in order, replicate, and answer clients.
+/// A simulated data node process: the production [NodeMembership], plus enough of a server to execute its effects in
+/// order, replicate and serve clients.
 ///
-/// Everything happens in turns, as on the node's one thread: what arrived, then what follows from it. A process
-/// may be killed before any effect. One that is stopped keeps what arrives until it goes on.
+/// All work runs in event-loop iterations, as on the real main thread: first the input, then its consequences. The
+/// process can be killed before any effect. A frozen process queues its input until it resumes.
 final class NodeProcess {
     private static final int MARKER_BYTES = 120;
     private static final int PING_BYTES = 14;
@@ -26,7 +26,7 @@ final class NodeProcess {
     private final Sim sim;
     private final Pod pod;
     private final String runId;
-    /// What its monotonic clock is ahead of the simulation's: no two agree.
+    /// The offset of this process's monotonic clock from simulation time. It differs for every process.
     private final long clockOffsetNanos;
     private final NodeMembership membership;
     private final NodeData data;
@@ -143,7 +143,7 @@ final class NodeProcess {
         return mainThread;
     }
 
-    /// Its own monotonic time.
+    /// The time on this process's monotonic clock.
     long now() {
         return sim.time().now() + clockOffsetNanos;
     }
@@ -156,9 +156,9 @@ final class NodeProcess {
         sim.trace().add(name(), what, details);
     }
 
-    // ------------------------------------------------------------------ turns
+    // ------------------------------------------------------------------ event loop
 
-    /// Does something on the node's thread, and what follows from it.
+    /// Runs `work` as one event-loop iteration, followed by the end-of-iteration tasks.
     void turn(Runnable work) {
         if (!isAlive) {
             return;
@@ -233,7 +233,7 @@ final class NodeProcess {
                 }
             }
             case Effect.DropClients(String error) -> clients.drop(error);
-            // These clients ask for a node, and not for the master.
+            // Simulated clients connect to a specific node rather than to the master, so they are dropped.
             case Effect.HandOffClients(String error) -> clients.drop(error);
             case Effect.CloseUpstream() -> upstream.close();
             case Effect.ConnectUpstream(var target) -> upstream.follow(target);
@@ -274,9 +274,9 @@ final class NodeProcess {
         carryOut(membership.markerAppended(data.end().endOffset(), now()));
     }
 
-    /// Carries out what a command led to.
+    /// Executes the effects of an accepted command.
     ///
-    /// @return the error of a command that was refused
+    /// @return the error, if the command was refused
     Optional<String> settle(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Accepted(List<Effect> effects) -> {
@@ -287,7 +287,7 @@ final class NodeProcess {
         };
     }
 
-    /// A client's write, which the gate has let through.
+    /// Executes a client write that has passed the write gate.
     void execute(int id, int length) {
         data.append(new Entry.Content.Write(id), length);
         sim.rules().wrote(this);
@@ -306,9 +306,9 @@ final class NodeProcess {
         return answer;
     }
 
-    // ------------------------------------------------------------------ the end
+    // ------------------------------------------------------------------ shutdown
 
-    /// Killed: the machine stays, and closes the connections.
+    /// Kills the process. With `closesConnections`, its host stays up and closes the sockets.
     void die(boolean closesConnections) {
         if (!isAlive) {
             return;
@@ -324,7 +324,8 @@ final class NodeProcess {
         pod.processEnded();
     }
 
-    /// SIGTERM: a master waits a while to be relieved; then it saves, vouches for what it saved, and exits.
+    /// Handles SIGTERM. A master first waits a limited time for a switchover. The node then saves, records a clean
+    /// shutdown and exits.
     void terminate() {
         turn(mainThread::killScript);
         mainThread.run(() -> {
@@ -359,7 +360,7 @@ final class NodeProcess {
         turnAfter(sim.exitNanos(), this::exit);
     }
 
-    /// What it holds is saved, and its process ends in a moment.
+    /// Whether the shutdown save is over and the process is about to exit.
     boolean hasStopped() {
         return hasStopped;
     }

@@ -13,7 +13,7 @@ import io.redisreplicaset.operator.topology.RuntimeChanges;
 import io.redisreplicaset.operator.topology.SourceReport;
 import java.util.Optional;
 
-/// The status map, as the operator reads what a node writes.
+/// Builds the status of a simulated data node, as the operator would parse it.
 final class NodeStatusOf {
 
     private NodeStatusOf() {}

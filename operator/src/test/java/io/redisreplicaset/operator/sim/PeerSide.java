@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The heartbeat connections: one to each peer, opened again for as long as it is one, and those of the others.
+/// The heartbeat connections of a simulated data node: an outgoing one to each current peer, which reconnects, and the
+/// incoming ones.
 final class PeerSide {
     private static final long CONNECT_TIMEOUT = VirtualTime.SECOND;
     private static final int MAX_OPEN_QUESTIONS = 32;
@@ -68,7 +69,7 @@ final class PeerSide {
         accepted.clear();
     }
 
-    /// A peer asks.
+    /// Accepts a heartbeat connection from a peer.
     Wire.End<OfHeartbeat> accept(Wire<OfHeartbeat> wire) {
         accepted.add(wire);
         return new Wire.End<>() {
@@ -119,7 +120,7 @@ final class PeerSide {
 
         private void ask() {
             Wire<OfHeartbeat> open = wire;
-            // A peer that stands still is asked no more until it has answered some.
+            // Limit the unanswered heartbeats to a frozen peer.
             if (open != null && askedAt.size() < MAX_OPEN_QUESTIONS) {
                 askedAt.addLast(node.now());
                 open.sendAsClient(new OfHeartbeat.Question(
@@ -152,7 +153,7 @@ final class PeerSide {
                             .map(process -> process.peers().accept(asking)));
         }
 
-        /// Hears one connection; silent as soon as it is not the present one any more.
+        /// Handles the events of one connection, and ignores them once it has been replaced.
         private final class Ear implements Wire.End<OfHeartbeat> {
             private final Wire<OfHeartbeat> mine;
 

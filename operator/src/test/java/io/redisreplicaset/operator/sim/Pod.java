@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A place where a node's processes run one after another: a name, an address, a disk.
+/// A simulated pod: a name, an address and a disk, shared by successive processes of a data node.
 final class Pod {
     private static final int PORT = 6379;
 
@@ -36,7 +36,7 @@ final class Pod {
         return name;
     }
 
-    /// The name by which the network knows it: no two pods ever have the same.
+    /// The pod's network host name, which is never reused.
     String host() {
         return host;
     }
@@ -62,7 +62,7 @@ final class Pod {
         return disk;
     }
 
-    /// Of the disk that this name had before, where this pod has a new one.
+    /// The node id of the previous disk under this pod name, if this pod has a new disk.
     Optional<String> idOfTheDiskBefore() {
         return idOfTheDiskBefore;
     }
@@ -81,7 +81,7 @@ final class Pod {
         isFrozen = false;
     }
 
-    // ------------------------------------------------------------------ what the cluster says of it
+    // ------------------------------------------------------------------ Kubernetes state
 
     Optional<NodeRole> label() {
         return label;
@@ -103,14 +103,14 @@ final class Pod {
         return isReady;
     }
 
-    /// @return whether that is news
+    /// @return whether the readiness changed
     boolean ready(boolean ready) {
         boolean wasReady = isReady;
         isReady = ready;
         return wasReady != ready;
     }
 
-    /// The cluster has forgotten it. Its process may live on.
+    /// Whether the pod object has been removed. Its process may still be running.
     boolean isGone() {
         return isGone;
     }
@@ -133,7 +133,7 @@ final class Pod {
         keptForLater.add(turn);
     }
 
-    /// Goes on, with what has arrived meanwhile.
+    /// Resumes the process and handles the input that arrived while it was frozen.
     void thaw() {
         isFrozen = false;
         List<Runnable> turns = List.copyOf(keptForLater);

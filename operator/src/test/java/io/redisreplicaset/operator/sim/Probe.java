@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.Optional;
 
-/// A client that a schedule leads by the hand. It sends without waiting for answers, which come in order.
+/// A client that a scripted scenario controls. It pipelines its writes, and the replies arrive in order.
 final class Probe implements Wire.End<OfClient> {
     private final Sim sim;
     private final String node;

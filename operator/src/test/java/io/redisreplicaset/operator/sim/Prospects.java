@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What the set could do if every coordinator did the best, by looking where no coordinator can: into all
-/// processes at once.
+/// An oracle for whether ideal coordinators could recover the set. Unlike a real coordinator, it inspects all processes
+/// at once.
 final class Prospects {
     private final Sim sim;
     private final SetRecord record;
@@ -31,7 +31,7 @@ final class Prospects {
         }
     }
 
-    /// How many wanted nodes are of no use at this moment, or have not proved yet that they are.
+    /// The number of desired data nodes that are unavailable or are not yet intact voters.
     long hurt() {
         return sim.intent().names().stream()
                 .filter(name -> sim.cluster()
@@ -44,7 +44,7 @@ final class Prospects {
                 .count();
     }
 
-    /// How many may be hurt with writes and elections still going on.
+    /// The number of node failures with which writes and elections still succeed.
     int bearable() {
         if (!record.isInitialized()) {
             return 0;
@@ -58,7 +58,7 @@ final class Prospects {
         return sim.settings().holdsReplies() ? bearable : (sim.intent().replicas() - 1) / 2;
     }
 
-    /// Whether an election could be won now, or a master serves: then the set must find its way by itself.
+    /// Whether a master is serving or an election could be won now. If so, the set must recover by itself.
     boolean areGood() {
         if (!record.isInitialized()) {
             return canBegin();
@@ -76,7 +76,7 @@ final class Prospects {
         return anyHistory && record.groups().stream().allMatch(this::canElect);
     }
 
-    /// Nobody holds data, or all voters of the latest marker are there and can vouch for what they hold.
+    /// Whether bootstrap is possible: no node holds data, or all voters of the latest marker are running and intact.
     private boolean canBegin() {
         Set<Long> roots = byDisk.values().stream()
                 .map(MembershipStatus::rootEpoch)
@@ -111,13 +111,13 @@ final class Prospects {
         return intact >= needed || (!there.isEmpty() && group.voters().stream().allMatch(this::isAccountedFor));
     }
 
-    /// It is there, or another disk answers in its place.
+    /// Whether the voter is running, or a node with another disk runs under its name.
     private boolean isAccountedFor(Voter voter) {
         return byDisk.containsKey(voter.nodeId())
                 || sim.cluster().process(voter.name()).isPresent();
     }
 
-    /// A node that holds data of another beginning, which nobody but the user may throw away.
+    /// Whether the node holds data of another lineage, which only the user may discard.
     private boolean isForeign(MembershipStatus status) {
         return status.rootEpoch() > 0 && status.rootEpoch() != record.rootEpoch();
     }

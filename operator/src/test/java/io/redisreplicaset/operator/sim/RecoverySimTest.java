@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/// Courses of events in which a set once stood still, or went in circles: it has to come to an end by itself.
+/// Regression scenarios for deadlock and livelock. In each, the set must converge by itself.
 final class RecoverySimTest {
     private static final SimSettings QUORUM = SimSettings.of(3, Durability.QUORUM);
     private static final SimSettings ASYNC = SimSettings.of(3, Durability.ASYNC);
@@ -41,7 +41,7 @@ final class RecoverySimTest {
         assertThat(at.isMasterOf("n-0", 2)).isTrue();
     }
 
-    /// The master is killed while all disks have the same fault, which then passes.
+    /// Kills the master while all disks have the same temporary fault.
     private static void succeedsAMasterInSpiteOf(BiConsumer<Disk, Long> fault, int promotionsMeanwhile) {
         Schedule at = begun(QUORUM);
         at.writeWithout("n-0");

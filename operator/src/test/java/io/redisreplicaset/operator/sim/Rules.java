@@ -13,26 +13,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What must hold after every step, whatever has happened. `docs/failover.md` says why each does.
+/// The invariants that are checked after every simulation step. `docs/failover.md` explains why each holds.
 final class Rules {
     enum Rule {
-        /// Of all processes that ever were, at most one appends in an epoch, and never are writes open on two.
+        /// At most one process ever appends in an epoch, and two never accept writes in the same epoch.
         ONE_WRITER_AN_EPOCH,
-        /// A disk's promise never goes down; nor does an intact node's history.
+        /// A disk's promised epoch never decreases, nor does an intact node's history epoch.
         NOTHING_GOES_BACK,
         PROMISE_IS_ON_DISK_BEFORE_IT_IS_TOLD,
-        /// Mode quorum: an OK, and what a master's read showed, is in the history of every later master.
+        /// With quorum durability, every later master holds each write that was acknowledged or read from a master.
         NO_OK_IS_LOST,
         NO_EMPTY_COPY_OVER_DATA,
-        /// Mode quorum: the write that a delivered message announces is in the history of every later master.
+        /// With quorum durability, every later master holds each write that a delivered Pub/Sub message announced.
         NO_MESSAGE_IS_UNDONE,
-        /// Nobody waits for an answer of a node that is master no more; nobody keeps a connection from before.
+        /// No client waits for a reply from a deposed master or keeps a connection from its time as master.
         NOBODY_BELIEVES_IN_THE_OLD_MASTER,
-        /// The same epoch means the same bytes, up to the lesser offset: what `HistoryPosition` relies on.
+        /// Two replication streams in the same epoch are identical up to the lower offset. `HistoryPosition`
+        /// relies on this.
         SAME_EPOCH_SAME_BYTES,
-        /// A deposed master executes a write for at most the isolation timeout.
+        /// A deposed master keeps executing writes for at most the isolation timeout.
         DEPOSED_MASTERS_STOP_IN_TIME,
-        /// The record never forgets an epoch.
+        /// The epochs in the record never decrease.
         THE_RECORD_GOES_FORWARD
     }
 
@@ -40,7 +41,7 @@ final class Rules {
     private final Set<Rule> ignored = EnumSet.noneOf(Rule.class);
     private final Map<Long, String> writerOf = new HashMap<>();
     private final Map<Long, Long> hashAt = new HashMap<>();
-    /// By the rule that protects them, the writes that clients have learnt of in each epoch.
+    /// The writes that clients have observed, by the invariant that protects them and by epoch.
     private final Map<Rule, TreeMap<Long, BitSet>> exposed = new EnumMap<>(Rule.class);
     private final TreeMap<Long, BitSet> heldByMasterOf = new TreeMap<>();
     private final Map<String, Long> promisedBy = new HashMap<>();
@@ -49,7 +50,8 @@ final class Rules {
     private int answers;
     private int messages;
     private int promotions;
-    /// Of the epochs before this one the user, or the end of a cache's disks, took the answered writes.
+    /// Acknowledged writes before this epoch may be missing, because the user approved the loss or a cache lost its
+    /// disks.
     private long givenUpBefore;
 
     Rules(Sim sim) {
@@ -57,8 +59,7 @@ final class Rules {
         this.depositions = new Depositions(sim);
     }
 
-    /// For schedules that show what becomes of a set where a rule of the means is broken, and only those of the ends
-    /// are looked at.
+    /// Disables an invariant, for scenarios that violate an intermediate one to show the effect on the end guarantees.
     void ignore(Rule rule) {
         ignored.add(rule);
     }
@@ -81,7 +82,7 @@ final class Rules {
         }
     }
 
-    // ------------------------------------------------------------------ histories
+    // ------------------------------------------------------------------ replication streams
 
     void wrote(NodeProcess node) {
         Entry end = node.data().end();
@@ -119,7 +120,7 @@ final class Rules {
         sameBytes(node);
     }
 
-    /// A replica goes on from where it is, under the upstream's history: both must be the same up to there.
+    /// Checks a partial sync: the replica's and the upstream's streams must be identical up to the replica's offset.
     void resumed(NodeProcess node, Entry theirs) {
         require(
                 theirs.hash() == node.data().end().hash(),
@@ -161,11 +162,11 @@ final class Rules {
                 node.name() + " at " + end + " holds what nobody else there held");
     }
 
-    // ------------------------------------------------------------------ answers
+    // ------------------------------------------------------------------ replies
 
-    /// A client heard that its write is done.
+    /// Records that a client's write was acknowledged.
     ///
-    /// @param epoch in which that was said
+    /// @param epoch the epoch in which the reply was sent
     void answered(int write, long epoch, String node) {
         answers++;
         if (sim.settings().holdsReplies()) {
@@ -173,7 +174,7 @@ final class Rules {
         }
     }
 
-    /// A client heard what a master's read shows.
+    /// Records that a client read this write from a master.
     void shown(int write, long epoch, String node) {
         if (sim.settings().holdsReplies() && write > 0) {
             mustStay(Rule.NO_OK_IS_LOST, write, epoch, node);
@@ -234,7 +235,7 @@ final class Rules {
             isOnlyOpenOne(node);
         }
         historyGoesForward(node);
-        // Those who came to a node that has stopped learn it from the end of its process.
+        // Clients of a stopped node may wait, because its exit will disconnect them.
         boolean mayWait = role == Role.MASTER || node.membership().readsAreParked() || node.hasStopped();
         require(
                 mayWait || !node.clients().hasWaiting(),
@@ -266,7 +267,7 @@ final class Rules {
         String disk = node.membership().nodeId();
         long epoch = node.membership().marker().map(HistoryMarker::epoch).orElse(0L);
         if (sim.settings().waitsForDisk()) {
-            // What is only in memory was not acked, and may go.
+            // Data that is only in memory was not acknowledged and may be lost.
             epoch = node.log().storedEpoch();
         }
         long before = intactHistoryOf.getOrDefault(disk, 0L);
@@ -297,7 +298,8 @@ final class Rules {
         }
     }
 
-    /// A set of mode async goes on from snapshots where each of its voters has been killed since it was synced.
+    /// Whether data loss is legitimate. An Async set also recovers from snapshots if every voter has been killed
+    /// since it last synced.
     private boolean mayLoseData(SetRecord record) {
         boolean hasNoDisk = sim.cluster().pods().stream()
                 .noneMatch(pod -> record.isVoter(pod.disk().nodeId()));

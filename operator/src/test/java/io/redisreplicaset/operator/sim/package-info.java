@@ -1,7 +1,6 @@
-/// The two machines of the failover protocol, run together: the coordinator's
-/// ([io.redisreplicaset.operator.failover.FailoverMachine]) and the nodes'
-/// ([io.redisreplicaset.datanode.membership.NodeMembership]), both as they are in production, in a world that this
-/// package makes up.
+/// A deterministic simulation that runs both production state machines of the failover protocol together: the
+/// coordinator's ([io.redisreplicaset.operator.failover.FailoverMachine]) and the data nodes'
+/// ([io.redisreplicaset.datanode.membership.NodeMembership]).
 ///
 /// ```
 ///   Coordinator ── fence, promote, follow … ──► NodeProcess ◄── heartbeats ──► NodeProcess
@@ -10,23 +9,21 @@
 ///       ▼                                           │
 ///     Store (compare-and-swap), Cluster (pods)    User (writes, reads)
 ///
-///   beneath all:  VirtualTime, Network        beside all:  Faults by chance, or a Schedule by hand
-///   above all:    Rules, after every step
+///   environment:  VirtualTime, Network        faults:  random (Faults) or scripted (Schedule)
+///   invariants:   Rules, checked after every step
 /// ```
 ///
-/// - One number makes a run: [SimRun]. It draws the set, the faults and every delay, and gives the same run again.
-/// - After a time of faults comes peace, and the set must be whole again by itself ([Wholeness]), or have lost more
-///   than it can bear ([Prospects]).
-/// - Where chance is not enough: [EveryStepSimTest] lets each [Mishap] befall the coordinator after each deed of each
-///   [Undertaking].
-/// - [Wrong] holds the mistakes that must be noticed; for each there is a course of events in [Schedules] that shows
-///   what it costs.
+/// - One seed determines a [SimRun]: the set, the faults and every delay. The same seed reproduces the run.
+/// - After the faults stop, the set must recover by itself ([Wholeness]), unless it has lost more than it can tolerate
+///   ([Prospects]).
+/// - For cases that random faults miss, [EveryStepSimTest] injects each [Mishap] into the coordinator after each action
+///   of each [Undertaking].
+/// - [Wrong] lists deliberate bugs that must be detected. For each, a scenario in [Schedules] shows the damage.
 ///
-/// What is made up and not real: the bytes on the wire, the data (numbers instead of keys), the shell around the
-/// node's machine ([NodeProcess] does what the engine's `SetMember` does, [DiskSide] what its `MetaWriter` does) and
-/// around the coordinator's.
+/// The simulated parts are the wire format, the data (numbers instead of keys), and the I/O layers around both state
+/// machines. [NodeProcess] stands in for the engine's `SetMember`, and [DiskSide] for its `MetaWriter`.
 ///
-/// With durability QuorumFsync a `LogSide` stands for the append-only file.
+/// With durability QuorumFsync, a `LogSide` simulates the AOF.
 @NullMarked
 package io.redisreplicaset.operator.sim;
 
