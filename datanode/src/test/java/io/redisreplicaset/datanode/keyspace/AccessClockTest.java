@@ -29,8 +29,8 @@ final class AccessClockTest {
         assertThat(clock.idleSeconds(noted)).isEqualTo(30);
     }
 
-    /// The table in Redis's configuration file: with the factor 10 a thousand uses count for about 18 and a
-    /// hundred thousand for about 142.
+    /// Expected values come from the LFU table in redis.conf: with `lfu-log-factor 10`, the counter is about 18
+    /// after 1,000 hits and about 142 after 100,000.
     @Test
     void counts_uses_the_more_slowly_the_more_there_were() {
         clock.configure(true, 10, 1);

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Against digests that redis-server 7.0.15 printed; more of them are in the transcripts of DEBUG.
+/// Compares digests with those of redis-server 7.0.15. The DEBUG transcripts contain more cases.
 final class DatasetDigestTest {
     private final Memory memory = CheckedMemory.reserve();
     private final Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 4);

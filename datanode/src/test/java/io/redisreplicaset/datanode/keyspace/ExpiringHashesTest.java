@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Each database knows its hashes of which fields expire, whatever is done to them.
+/// Each database's index of hashes with field TTLs must stay correct under random operations.
 final class ExpiringHashesTest {
     private static final int DATABASES = 2;
     private static final int KEYS = 60;
@@ -27,7 +27,7 @@ final class ExpiringHashesTest {
     private final Memory memory = CheckedMemory.reserve();
     private final Keyspace keyspace = new Keyspace(memory, new KeyHash(seed, 2), random, DATABASES);
 
-    /// Of each database the keys, and how many fields of each expire; below 0 for a string.
+    /// Per database, the number of fields with a TTL for each key. A negative number marks a string key.
     private final List<Map<String, Integer>> expected = new ArrayList<>(List.of(new HashMap<>(), new HashMap<>()));
 
     @AfterEach
@@ -100,7 +100,7 @@ final class ExpiringHashesTest {
         if (expiring < 0) {
             return;
         }
-        // The fields that expire are the first ones.
+        // The first `now` fields get a TTL.
         int now = random.nextInt(4);
         for (int i = 0; i < 4; i++) {
             hash(database, key).expire(bytes("f" + i), 0, 2, i < now ? 50 : HashValue.NO_TTL);

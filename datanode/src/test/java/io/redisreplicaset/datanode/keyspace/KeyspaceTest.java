@@ -112,7 +112,8 @@ final class KeyspaceTest {
         }
     }
 
-    /// Values of every size, so that each needs other spans: what was said to be there must be there.
+    /// Value sizes vary so that writes need different spans. Once `prepare` succeeds, the write must not run out of
+    /// memory.
     @Test
     void says_that_memory_is_spent_before_it_changes_anything() {
         try (Memory memory = CheckedMemory.reserve(24L << 20)) {
@@ -153,7 +154,7 @@ final class KeyspaceTest {
         try (Memory memory = Memory.reserve(64L << 20)) {
             Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 1);
             Database database = keyspace.database(0);
-            // One key stands in for two million. Then the index is nearly full, and its next extent has 8 MiB.
+            // Index one key two million times, so that the expiry index is nearly full and its next extent is 8 MiB.
             StoredKey many = database.strings().set(RandomChanges.ascii("many"), new byte[1], 1);
             while (database.expiringSize() < (2 << 20) - 5_000) {
                 database.expiring().add(many.record());
@@ -169,7 +170,7 @@ final class KeyspaceTest {
         }
     }
 
-    /// Takes all memory, and gives it back in gaps of a little less than 8 MiB.
+    /// Fragments the memory: allocates all of it, then frees ranges of just under 8 MiB.
     private static void leaveOnlyGaps(Memory memory) {
         List<Integer> gaps = new ArrayList<>();
         try {

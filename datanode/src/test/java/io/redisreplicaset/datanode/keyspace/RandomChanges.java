@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// Does anything that commands do to a keyspace, and the same to plain maps beside it.
+/// Applies random operations to a keyspace and mirrors them in a reference model of plain maps.
 final class RandomChanges {
-    /// What a key holds, in plain Java.
+    /// The state of one key in the reference model.
     record Kept(String value, long expireAt, Encoding encoding) {}
 
     private static final int DATABASES = 3;
@@ -188,7 +188,7 @@ final class RandomChanges {
         }
     }
 
-    /// All keys as a reader shows them.
+    /// Reads all keys through a `KeyspaceReader`, one map per database.
     static List<Map<String, Kept>> readAll(DataReader data) {
         KeyspaceReader keyspace = new KeyspaceReader(data);
         List<Map<String, Kept>> all = new ArrayList<>();
@@ -213,7 +213,7 @@ final class RandomChanges {
         }
     }
 
-    /// Reads a large string in pieces, as whoever writes it to a file does.
+    /// Converts a stored key to its model form. Large strings are read in chunks, as when they are written to a file.
     static Kept kept(StoredKey key) {
         StoredString string = key.string();
         byte[] value = new byte[string.length()];

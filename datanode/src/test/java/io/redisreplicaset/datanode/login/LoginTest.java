@@ -137,7 +137,7 @@ final class LoginTest {
                 .isTrue();
     }
 
-    /// The derived ones were computed by Python's hmac module.
+    /// The derived passwords were computed with Python's hmac module.
     @Test
     void each_user_has_a_password_that_opens_no_other() {
         Map<InternalUser, String> passwords = Map.of(

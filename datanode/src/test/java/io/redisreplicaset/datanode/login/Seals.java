@@ -9,7 +9,7 @@ import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Seals a text as the coordinator does.
+/// Encrypts text with AES-GCM under a password-derived key, as the coordinator does.
 public final class Seals {
     private Seals() {}
 

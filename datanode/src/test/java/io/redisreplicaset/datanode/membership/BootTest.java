@@ -18,7 +18,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What a node is when it starts, and how it proves, or cannot prove, that it holds what it acked.
+/// Tests a node's role after startup, and whether it is intact: able to prove that it holds every write it acked.
 final class BootTest {
     private static final ReplicationId REPLID = new ReplicationId("d".repeat(40));
     private static final HistoryMarker THIRD = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
@@ -121,7 +121,8 @@ final class BootTest {
                 .isFalse();
     }
 
-    /// Or it would pass for the unbroken master of its epoch, whose promise alone is enough for an election.
+    /// Otherwise the replica would be mistaken for the uninterrupted master of its epoch, whose promise alone
+    /// suffices for an election.
     @Test
     void a_replica_that_has_stopped_belongs_to_no_epoch() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);
@@ -142,7 +143,7 @@ final class BootTest {
         assertThat(master.status().epoch()).isEqualTo(3);
     }
 
-    /// What it would take and acknowledge from here on is in no snapshot, and its disk vouches for what was saved.
+    /// Writes acked after the stop would be missing from the snapshot that the clean-shutdown record declares complete.
     @Test
     void a_node_that_has_stopped_begins_nothing_new_until_its_process_ends() {
         NodeUnderTest node = NodeUnderTest.quorum().asReplicaIn(3);
@@ -167,7 +168,7 @@ final class BootTest {
         assertThat(killedAndBackOnTheOldSnapshot.status().intact()).isFalse();
     }
 
-    /// The disk still says so, but the write that takes it back is on its way, and ends later.
+    /// The old clean-shutdown record is still on disk, but a pending write will clear it, so it must be written again.
     @Test
     void a_stop_right_after_the_start_vouches_again() {
         NodeUnderTest replica = replicaAt(150);
@@ -179,7 +180,7 @@ final class BootTest {
         assertThat(again.lastMetaAskedFor().cleanShutdown()).contains(new CleanShutdown(3, REPLID, 150));
     }
 
-    /// A node on a slow disk is told to follow one, another, and the first again.
+    /// A node with a slow disk receives FOLLOW for upstream A, then B, then A again.
     @Test
     void the_disk_ends_with_the_upstream_that_was_told_last() {
         NodeUnderTest replica = NodeUnderTest.quorum().asReplicaIn(3);

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// An epoch near the end of the numbers would be the set's last one. Nobody who names it is believed, and each time
-/// the set goes on with the next epoch.
+/// An epoch near `Long.MAX_VALUE` would leave the set no later epochs. A node must reject it from every sender, and the
+/// set must be able to continue with the next regular epoch.
 final class EpochStepTest {
     private static final long FAR = Long.MAX_VALUE - 1;
 

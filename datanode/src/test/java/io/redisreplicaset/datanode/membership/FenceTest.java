@@ -305,7 +305,7 @@ final class FenceTest {
 
         assertThat(master.status().role()).isEqualTo(Role.FENCED);
         assertThat(master.effects).startsWith(new Log(ClientStatusMessage.CLIENTS_WAIT));
-        // Not a promise of its own, and not one to be taken back by a repeated PROMOTE.
+        // The master does not adopt the peer's promise, and a repeated PROMOTE does not unfence it.
         assertThat(master.status().promisedEpoch()).isEqualTo(1);
         assertThat(error(master.node.commands().promote(SET, 1, COORDINATOR, 2, NodeUnderTest.THREE_VOTERS)))
                 .startsWith("NOPROMISE");

@@ -44,7 +44,7 @@ final class FollowTest {
         node.accept(node.node.commands().follow(SET, 3, "10.0.0.9", 6379));
 
         assertThat(node.status().promisedTo()).isEqualTo("operator/1");
-        // But it has become a follower in it, and can no longer become its master.
+        // The node is now a replica in epoch 3, so it can no longer become that epoch's master.
         assertThat(error(node.node.commands().promote(SET, 3, "operator/1", 2, THREE_VOTERS)))
                 .startsWith("NOPROMISE");
     }
@@ -88,7 +88,7 @@ final class FollowTest {
 
         master.accept(master.node.commands().follow(SET, 4, "10.0.0.9", 6379));
 
-        // Who came since then was told at once that this is no master.
+        // No second DropClients: clients that connected after the first one got -READONLY immediately.
         assertThat(master.kindsOfEffects()).containsExactly(PersistMeta.class, ConnectUpstream.class, Notify.class);
     }
 

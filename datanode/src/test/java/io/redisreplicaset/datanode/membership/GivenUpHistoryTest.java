@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// A node that can't believe its own data any more, or let it go to make room: what it tells, and how it gets back.
+/// Tests the status and recovery of a node that can no longer trust its data, or has discarded it to free memory.
 final class GivenUpHistoryTest {
     private static final ReplicationId REPLID = new ReplicationId("d".repeat(40));
     private static final HistoryMarker THIRD = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);
@@ -75,7 +75,7 @@ final class GivenUpHistoryTest {
         assertThat(node.status().intact()).isTrue();
     }
 
-    /// Between the question and the answer this node has acked more than the master had written when it answered.
+    /// While the heartbeat was in flight, this node acked a higher offset than the master's reply reports.
     @Test
     void what_the_master_was_asked_before_proves_nothing() {
         NodeUnderTest node = replicaAt(150);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Where a client belongs that asks for the master.
+/// Tests where a node routes a client that asks for the master.
 final class MasterRouteTest {
     private static MasterRoute route(NodeUnderTest node) {
         return node.node.masterRoute(node.now);
@@ -58,7 +58,7 @@ final class MasterRouteTest {
 
         node.fence(4);
 
-        // It may be chosen itself in a moment; the client waits for that.
+        // This node may be about to be promoted, so the client waits.
         assertThat(route(node)).isEqualTo(new MasterRoute.Nowhere());
     }
 

@@ -23,7 +23,7 @@ final class NodeMetaSlotsTest {
         slots = slots.written(meta);
     }
 
-    /// A write that is cut off after so many bytes.
+    /// Simulates a torn write that stops after `length` bytes.
     private void write(NodeMeta meta, int length) {
         System.arraycopy(slots.nextSlot(meta), 0, file, slots.nextPosition(), length);
     }

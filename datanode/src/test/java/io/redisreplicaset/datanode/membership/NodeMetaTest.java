@@ -98,7 +98,7 @@ final class NodeMetaTest {
                 .hasMessage("nodeId: expected 40 lower-case hex digits, got 'short'");
     }
 
-    /// The full meta's text with one line replaced and the checksum made good again.
+    /// Renders `FULL` with one line replaced and the checksum recomputed.
     private static String withLine(String line, String replacement) {
         String changed = NodeMetaText.render(9, FULL).replace(line, replacement);
         String body = changed.substring(0, changed.lastIndexOf("checksum="));

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A membership with the smallest owner that keeps its contract: effects in order, the disk as a field, time as a
-/// field. `effects` remembers what was carried out.
+/// A minimal driver for `NodeMembership`. It executes effects in order and records them in `effects`. The disk and the
+/// clock are plain fields.
 final class NodeUnderTest {
     static final String SET = "set-1";
     static final String SELF = "0".repeat(40);
@@ -71,7 +71,7 @@ final class NodeUnderTest {
         return new NodeUnderTest(config(true, false), disk, loaded, true);
     }
 
-    /// Fenced and promoted in `epoch`, with three voters of which two commit.
+    /// Fences and promotes the node in `epoch`, with three voters and a write quorum of two.
     NodeUnderTest asMasterOf(long epoch) {
         fence(epoch);
         promote(epoch);
@@ -138,7 +138,7 @@ final class NodeUnderTest {
         node.persisted(meta, now);
     }
 
-    /// What a disk that takes its time will hold in the end.
+    /// Returns the metadata that the disk will hold once all pending writes complete.
     NodeMeta lastMetaAskedFor() {
         return effects.stream()
                 .filter(Effect.PersistMeta.class::isInstance)

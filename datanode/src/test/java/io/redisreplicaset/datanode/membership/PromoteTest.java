@@ -110,7 +110,7 @@ final class PromoteTest {
         assertThat(error(after.node.commands().promote(SET, 5, COORDINATOR, 2, THREE_VOTERS)))
                 .isEqualTo(
                         "NOPROMISE epoch 5 was not promised to operator/1 by this process; promised 5 to 'operator/1'");
-        // Repeating the fence is harmless, and does not make it good either.
+        // A repeated FENCE is accepted, but does not make the previous process's promise valid for PROMOTE.
         after.fence(5);
         assertThat(error(after.node.commands().promote(SET, 5, COORDINATOR, 2, THREE_VOTERS)))
                 .startsWith("NOPROMISE");

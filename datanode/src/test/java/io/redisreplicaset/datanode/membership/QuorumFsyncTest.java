@@ -10,7 +10,7 @@ import io.redisreplicaset.datanode.replication.ReplicationId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// With durability `quorum-fsync` a copy counts when its disk has it.
+/// With durability `quorum-fsync`, a node counts towards the write quorum only for data that it has fsynced.
 final class QuorumFsyncTest {
     private static final ReplicationId REPLID = new ReplicationId("d".repeat(40));
     private static final HistoryMarker THIRD = new HistoryMarker(SET, 3, THREE_VOTERS, 2, 1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class QuorumGateTest {
     private static final List<String> FIVE = List.of(SELF, ONE, TWO, THREE, FOUR);
 
-    /// Epoch 7, marker at 90 to 100, own copy up to 200.
+    /// Returns a gate in epoch 7, with the marker at offsets 90 to 100 and the master at offset 200.
     private static QuorumGate gate(int writeQuorum) {
         QuorumGate gate = new QuorumGate();
         gate.begin(7, SELF, FIVE, writeQuorum);

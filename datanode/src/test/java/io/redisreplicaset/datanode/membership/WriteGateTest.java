@@ -113,7 +113,7 @@ final class WriteGateTest {
         assertThat(master.node.writesOpenUntilNanos()).isEqualTo(master.now + 2 * SECOND);
     }
 
-    /// cache-2 is gone, and its address belongs to cache-1 by now, which has moved.
+    /// cache-2 is gone, and cache-1 has moved to its address.
     @Test
     void one_voter_that_answers_under_two_names_counts_once() {
         List<String> fiveVoters = List.of(SELF, ONE, TWO, THREE, FOUR);
@@ -129,7 +129,7 @@ final class WriteGateTest {
         assertThat(master.writesAreOpen()).isTrue();
     }
 
-    /// Or those who vote on a dead master would go on hearing it.
+    /// Otherwise a dead master would still look alive to the peers that vote on its failure.
     @Test
     void who_answers_by_another_name_is_not_the_peer_that_was_asked() {
         NodeUnderTest node = NodeUnderTest.closingWhenIsolated().withTwoPeers();

@@ -3,21 +3,21 @@ package io.redisreplicaset.datanode.memory;
 import java.lang.ref.Cleaner;
 import java.util.Arrays;
 
-/// A memory for tests that refuses what a type must not do, whether or not a snapshot runs: a change that the
-/// running command has not announced, a read or a change outside of the pieces in use, and any call by another
-/// thread than the owner's. What is freed is filled with garbage at once, and a compaction moves every piece that
-/// it asks about.
+/// A `Memory` that enforces the access rules for data types, even when no snapshot is running. It rejects writes that
+/// the current command has not announced with `willWrite`, accesses outside live allocations, and calls from any thread
+/// but the one that created it. Freed memory is poisoned immediately, and compaction moves every allocation that it
+/// checks.
 public final class CheckedMemory extends Memory {
     private static final long CAPACITY = 256L << 20;
     private static final byte GARBAGE = (byte) 0xDB;
 
-    /// Whole nodes are made for one test and dropped.
+    /// Releases the address space on garbage collection, because tests create whole nodes and never close them.
     private static final Cleaner FORGOTTEN = Cleaner.create();
 
     private final Thread owner = Thread.currentThread();
     private Cleaner.Cleanable closing = () -> {};
 
-    /// Starts and ends of what the running command has announced.
+    /// Start and end addresses of the ranges that the current command has announced for writing.
     private long[] announced = new long[64];
 
     private int count;
@@ -108,7 +108,7 @@ public final class CheckedMemory extends Memory {
         forget(at, at + size);
     }
 
-    /// A piece that was freed may be another's in the same command.
+    /// Drops the write announcements of a freed range, because the same command may reallocate it.
     private void forget(long from, long to) {
         for (int i = 0; i < count; i += 2) {
             if (announced[i] >= from && announced[i + 1] <= to) {
@@ -187,7 +187,7 @@ public final class CheckedMemory extends Memory {
         lastTouched = Arrays.copyOfRange(references, from, to);
     }
 
-    /// The pieces that were last fetched into the processor's cache together.
+    /// Returns the references passed to the last `prefetch` call.
     public int[] lastTouched() {
         return lastTouched;
     }

@@ -38,7 +38,7 @@ final class MemoryTest {
         }
     }
 
-    /// A piece with a number all over it.
+    /// An allocation filled with the low byte of `number`.
     private record Piece(int reference, long size, int number) {}
 
     private Piece allocate(long size, int number) {
@@ -96,7 +96,7 @@ final class MemoryTest {
     @Test
     void a_piece_is_little_larger_than_was_asked_for() {
         for (int size = 16; size < 2_000_000; size += 1 + size / 100) {
-            // In between, few pieces fill a span.
+            // Size classes from 8 to 32 KiB are coarser, because only a few allocations fit in a span.
             double max = size <= 8192 ? size * 1.125 + 8 : size <= 32768 ? size * 1.5 : size + 4096;
             assertThat(memory.sizeOf(memory.allocate(size))).isBetween((long) size, (long) max);
         }
@@ -109,7 +109,7 @@ final class MemoryTest {
                 assertThat(memory.at(memory.allocate(size)) % 64)
                         .as("size %s", size)
                         .isZero();
-                memory.free(memory.allocate(size + 8)); // leaves room of a size that is little larger
+                memory.free(memory.allocate(size + 8)); // leaves a slightly larger free slot
             }
         }
     }
@@ -220,7 +220,7 @@ final class MemoryTest {
         memory.allocate(40 << 20);
     }
 
-    /// A system that grants the first 64 MiB of data, and no more.
+    /// Simulates an operating system that commits only the first 64 MiB of data.
     private void reserveOneStep() {
         reserve(new AddressSpace(Memory.DEFAULT_CAPACITY, bytes -> {
             StrictSystem system = new StrictSystem(bytes);
@@ -291,7 +291,8 @@ final class MemoryTest {
         assertThat(memory.residentBytes()).isLessThan(6 << 20);
     }
 
-    /// With a system call behind each of them, the 800 commands of one turn took 130 ms after a snapshot.
+    /// A system call per command would stall the main thread: 130 ms for the 800 commands of one event-loop
+    /// iteration after a snapshot.
     @Test
     void the_end_of_a_command_gives_no_pages_back() {
         memory.free(memory.allocate(100 << 20));
@@ -349,8 +350,8 @@ final class MemoryTest {
         kept.forEach(this::checkAndFree);
     }
 
-    /// Each size keeps an empty part for its next piece. Scattered over a small memory, they once left no room for a
-    /// command although there was no data at all.
+    /// Each size class caches an empty span for its next allocation. Scattered over a small address space, these
+    /// spans must not cause a command to be rejected while no data is stored.
     @Test
     void what_is_kept_for_the_next_pieces_refuses_no_command() {
         reserve(Memory.addresses(24L << 20));
@@ -431,7 +432,7 @@ final class MemoryTest {
         assertThat(memory.residentBytes()).isEqualTo(resident);
     }
 
-    /// Each address that was ever used costs an entry of the span table and page tables: 260 MiB for all of them.
+    /// Every address ever used costs span-table and page-table entries: 260 MiB for the whole address space.
     @Test
     void large_pieces_of_changing_sizes_stay_within_their_addresses() {
         int[] pieces = new int[3000];

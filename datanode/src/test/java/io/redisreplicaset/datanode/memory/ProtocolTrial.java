@@ -1,8 +1,8 @@
 package io.redisreplicaset.datanode.memory;
 
-/// What [SnapshotProtocolIT] does with a memory whose protocol is broken, or not.
+/// The workloads that [SnapshotProtocolIT] runs against the original and the mutated copy-on-write code.
 enum ProtocolTrial {
-    /// Random changes under snapshots.
+    /// Random writes while snapshots are being read.
     SNAPSHOTS {
         @Override
         void run(long seed) throws Exception {
@@ -12,7 +12,7 @@ enum ProtocolTrial {
         }
     },
 
-    /// Random changes of a checked memory, without any snapshot.
+    /// Random writes to a `CheckedMemory`, without snapshots.
     CHECKED_MEMORY {
         @Override
         void run(long seed) throws Exception {
@@ -22,7 +22,7 @@ enum ProtocolTrial {
         }
     },
 
-    /// The race for single blocks.
+    /// A writer and a snapshot reader race for the same blocks.
     RACE {
         @Override
         void run(long seed) throws Exception {
@@ -36,12 +36,12 @@ enum ProtocolTrial {
 
     abstract void run(long seed) throws Exception;
 
-    /// All of it can be touched: a broken view may read anything.
+    /// Returns a memory whose whole address range is readable, because a mutated `SnapshotView` may read anywhere.
     private static Memory openMemory() {
         return new Memory(new AddressSpace(CAPACITY, ArenaReservation::new));
     }
 
-    /// Called in another class loader.
+    /// The entry point that the test calls by reflection, in a separate class loader.
     static void run(String trial, long seed) throws Exception {
         valueOf(trial).run(seed);
     }

@@ -4,9 +4,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// Nothing but the race between the owner and a view: the owner writes the number of the round all over a few
-/// blocks, in any order, while the view reads them, in another one. All that it reads must be the round before.
-@SuppressWarnings("ThreadPriorityCheck") // there may be one processor for both
+/// Isolates the race between the main thread and a snapshot reader. The main thread writes the round number across a
+/// few blocks in random order, while the reader reads them in another order. The reader must see only the previous
+/// round's number.
+@SuppressWarnings("ThreadPriorityCheck") // both threads may share one CPU
 final class RaceScenario {
     private static final int BLOCKS = 64;
     private static final int STEP = 512;

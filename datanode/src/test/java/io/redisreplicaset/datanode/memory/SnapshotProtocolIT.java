@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Shows that the tests of snapshots can fail: the package is compiled anew with one line of the protocol broken,
-/// and the same scenarios must notice.
+/// Mutation tests for copy-on-write snapshots: the package is recompiled with one line of the protocol broken, and the
+/// snapshot scenarios must detect it.
 @Timeout(300)
 final class SnapshotProtocolIT {
     private static final String PACKAGE = "io/redisreplicaset/datanode/memory";
@@ -34,10 +34,10 @@ final class SnapshotProtocolIT {
     private static final List<String> SCENARIOS =
             List.of("SnapshotScenario.java", "RaceScenario.java", "CheckedMemory.java", "ProtocolTrial.java");
 
-    /// Most runs until a break is noticed. Those that need no luck are noticed by the first.
+    /// The maximum number of runs to detect a mutation. Mutations that do not depend on timing fail the first run.
     private static final int RUNS = 200;
 
-    /// One line of the protocol, and what stands there instead.
+    /// A mutation: one source line of the copy-on-write protocol and its replacement.
     record Break(String what, ProtocolTrial trial, String file, String line, String instead) {
         @Override
         public String toString() {

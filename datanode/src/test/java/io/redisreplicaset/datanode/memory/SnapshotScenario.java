@@ -5,14 +5,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// Snapshots one after the other while the owner changes numbered pieces as fast as it can: each must show exactly
-/// the pieces of its instant. What a piece holds follows from its number and its version, and the owner keeps the
-/// versions beside the memory.
+/// Takes consecutive snapshots while the main thread modifies numbered allocations at full speed. Each snapshot must
+/// show exactly the state at its start. An allocation's content is derived from its number and version, and the main
+/// thread tracks the versions on the Java heap.
 ///
 /// ```
-///     roots:  reference of the index
-///     index:  a reference for each number, 0 where there is no piece
-///     piece:  number, version, length, bytes
+///     roots:       reference of the index
+///     index:       a reference for each number, 0 if it has no allocation
+///     allocation:  number, version, length, bytes
 /// ```
 final class SnapshotScenario {
     private static final int HEADER = 12;
@@ -44,7 +44,7 @@ final class SnapshotScenario {
         memory.endCommand();
     }
 
-    // --- what a piece holds ---
+    // --- content of an allocation ---
 
     private static long mix(long seed) {
         long z = (seed ^ seed >>> 30) * 0xBF58476D1CE4E5B9L;
@@ -74,7 +74,7 @@ final class SnapshotScenario {
         return length;
     }
 
-    // --- the owner ---
+    // --- main thread ---
 
     private void change(boolean grows) {
         int number = random.nextInt(versions.length);
@@ -142,7 +142,7 @@ final class SnapshotScenario {
         }
     }
 
-    /// Runs so many snapshots.
+    /// Takes and verifies the given number of snapshots.
     void run(int snapshots) throws InterruptedException, ExecutionException {
         int turn = 0;
         for (; turn < versions.length / CHANGES_A_TURN; turn++) {
@@ -187,9 +187,9 @@ final class SnapshotScenario {
         }
     }
 
-    // --- whoever reads ---
+    // --- snapshot reader ---
 
-    /// @return how many pieces there were, all as expected; -1 where the snapshot had ended
+    /// @return the number of allocations verified, or -1 if the snapshot ended first
     private static int compare(DataReader reader, int[] versions) {
         byte[] expected = new byte[1 << 18];
         byte[] found = new byte[1 << 18];

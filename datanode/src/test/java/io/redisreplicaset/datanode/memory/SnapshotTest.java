@@ -110,8 +110,8 @@ final class SnapshotTest {
         }
     }
 
-    /// ARM may read the number of the running snapshot before the block's entry. This directory holds what a view has
-    /// seen if the owner began the next snapshot between those two reads.
+    /// ARM may load the current snapshot number before the block's directory entry. The directory below holds the
+    /// values that a view sees if the main thread starts the next snapshot between those two loads.
     @Test
     void a_view_that_meets_an_image_of_a_later_snapshot_has_ended() {
         MemorySegment directory = MemorySegment.ofArray(new long[] {7, 8L << 32 | 2, 0});

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.foreign.MemorySegment;
 import java.util.BitSet;
 
-/// Addresses of this system, and how far it grants what is asked for.
+/// A real address reservation that simulates an operating system without overcommit: it commits at most `grantedBytes`.
 final class StrictSystem implements Reservation {
     private static final int SPAN = 64 * 1024;
 
     private final Reservation addresses;
     long grantedBytes = Long.MAX_VALUE;
 
-    /// Spans whose pages were asked for ahead, and not given back since.
+    /// Spans that were prefaulted and not released since.
     final BitSet madeAhead = new BitSet();
 
     StrictSystem(long bytes) {

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A real redis-server on loopback, in a folder of its own. `-Dpeer.server=PATH` names another program, such as
+/// A real redis-server on loopback, with its own directory. `-Dpeer.server=PATH` selects another binary, such as
 /// valkey-server.
 public final class PeerServer implements Server {
     private static final int PORTS = 10_000 / TestFork.MAX_FORKS;
@@ -33,21 +33,21 @@ public final class PeerServer implements Server {
         this.log = log;
     }
 
-    /// Whether there is one on this machine.
+    /// Whether redis-server and redis-check-rdb are installed.
     public static boolean isInstalled() {
         return Files.isExecutable(Path.of("/usr/bin/redis-server"))
                 && Files.isExecutable(Path.of("/usr/bin/redis-check-rdb"));
     }
 
-    /// A port that nobody listens on at this moment, and that was not given before. None of those that outgoing
-    /// connections take: one of them could have it by the time that a server wants it, or wants it again.
+    /// Returns a port that is free now and was not returned before. It is outside the ephemeral range, where an
+    /// outgoing connection could take it before the server starts or restarts.
     public static int freePort() {
         for (int attempt = 0; attempt < PORTS; attempt++) {
             int port = LOWEST_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS);
             try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return probe.getLocalPort();
             } catch (IOException taken) {
-                // The next one may be free.
+                // The port is in use; try the next one.
             }
         }
         throw new IllegalStateException("no free port from " + LOWEST_PORT + " to " + (LOWEST_PORT + PORTS - 1));
@@ -61,7 +61,7 @@ public final class PeerServer implements Server {
         return launch(System.getProperty("peer.server", "/usr/bin/redis-server"), port, directory, directives);
     }
 
-    /// The valkey-server that `RRS_VALKEY_SERVER` names. Skips the test where there is none.
+    /// Starts the valkey-server that `RRS_VALKEY_SERVER` names. Skips the test if the binary is missing.
     public static PeerServer valkey(Path directory, String... directives) throws IOException {
         String program = System.getenv().getOrDefault("RRS_VALKEY_SERVER", "/usr/bin/valkey-server");
         assumeTrue(
@@ -88,7 +88,7 @@ public final class PeerServer implements Server {
         return run(command, port, directory, "Ready to accept connections");
     }
 
-    /// A real redis-sentinel, which rewrites its file.
+    /// Starts a real redis-sentinel, which rewrites the given configuration file.
     public static PeerServer sentinel(Path file) throws IOException {
         int port = freePort();
         List<String> command = List.of(
@@ -143,7 +143,7 @@ public final class PeerServer implements Server {
         }
     }
 
-    /// At once: an orderly end would wait for replicas that a test has stopped.
+    /// Kills the process, because a graceful shutdown would wait for replicas that the test has stopped.
     @Override
     public void close() {
         process.destroyForcibly();

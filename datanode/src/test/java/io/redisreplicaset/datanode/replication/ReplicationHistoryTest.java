@@ -9,13 +9,13 @@ import io.redisreplicaset.datanode.replication.PsyncVerdict.Resume;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// One test a sentence of what the Redis documentation says about `PSYNC`.
+/// Each test checks one statement of the Redis documentation on `PSYNC`.
 final class ReplicationHistoryTest {
     private static final ReplicationId OURS = new ReplicationId("a".repeat(40));
     private static final ReplicationId BEFORE = new ReplicationId("b".repeat(40));
     private static final ReplicationId FOREIGN = new ReplicationId("c".repeat(40));
     private static final Optional<BacklogRange> BACKLOG = Optional.of(new BacklogRange(51, 200));
-    /// A master that took over at offset 100, of which bytes 51 to 200 are kept.
+    /// A master that was promoted at offset 100. Its backlog holds bytes 51 to 200.
     private static final ReplicationHistory HISTORY =
             ReplicationHistory.startingWith(BEFORE).promotedAt(100, OURS);
 

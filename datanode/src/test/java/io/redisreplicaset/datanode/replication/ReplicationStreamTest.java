@@ -29,7 +29,7 @@ final class ReplicationStreamTest {
         assertThat(memory.metric().usedDirectMemory()).isZero();
     }
 
-    /// Bytes whose content tells their offset.
+    /// Appends bytes whose values are derived from their replication offsets.
     private void append(int count) {
         byte[] bytes = new byte[count];
         for (int i = 0; i < count; i++) {

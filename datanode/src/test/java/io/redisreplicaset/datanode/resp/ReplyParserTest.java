@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The bounds of [ReplyParser]; what it makes of whole replies is in [RespVectorsTest].
+/// Tests the limits of [ReplyParser]. [RespVectorsTest] covers the parsing of complete replies.
 final class ReplyParserTest {
     private final ReplyParser parser = new ReplyParser(200_000);
 

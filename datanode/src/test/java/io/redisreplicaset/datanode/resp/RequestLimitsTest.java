@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is no request, in the words that clients of Redis 7.0 read behind `ERR Protocol error: `.
+/// Malformed requests must be rejected with the messages that Redis 7.0 sends after `ERR Protocol error: `.
 final class RequestLimitsTest {
     private final RequestParser parser = new RequestParser();
 

@@ -25,7 +25,7 @@ final class RequestParserTest {
         return words;
     }
 
-    /// All requests of a text that is there at once.
+    /// Parses all complete requests in `text` from a single buffer.
     private List<List<String>> parseAll(String text) {
         byte[] buffer = bytes(text);
         List<List<String>> requests = new ArrayList<>();
@@ -86,7 +86,7 @@ final class RequestParserTest {
         byte[] whole = bytes(SET);
 
         for (int length = 0; length < whole.length; length++) {
-            // Another array, and another place in it, each time.
+            // Use a new array and a different offset on each call.
             byte[] moved = new byte[length + length + 3];
             System.arraycopy(whole, 0, moved, length, length);
             assertThat(parser.parse(moved, length, length + length)).isFalse();
@@ -143,7 +143,7 @@ final class RequestParserTest {
 
     @Test
     void does_not_look_at_the_two_bytes_behind_an_argument() {
-        // Neither does Redis: lengths alone say where things end.
+        // Like Redis, the parser relies on the bulk length and does not check the trailing CRLF.
         assertThat(parseAll("*1\r\n$4\r\nPINGxx*1\r\n$4\r\nPONGyy")).containsExactly(List.of("PING"), List.of("PONG"));
     }
 

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
 
-/// What is written is read back, however it arrives; and bytes that are nothing do no harm.
+/// RESP output must parse back to the same values however it is chunked, and garbage must not crash the parsers.
 final class RespPropertyTest {
     private static final int ROUNDS = 100;
     private static final int MAX_PENDING_BYTES = 1024 * 1024;
 
-    /// Bytes that parsers look for, so that garbage gets beyond their first step.
+    /// Mostly RESP syntax bytes, so that random input gets past the parsers' first check.
     private static final byte[] ALPHABET =
             RespVectors.unescaped("*$+-:_#,(!=~%>|0123456789\\r\\n\\r\\n\\r\\nabtf\\xff\\x00");
 
@@ -73,7 +73,7 @@ final class RespPropertyTest {
     @RepeatedTest(ROUNDS)
     void garbage_is_refused_by_the_parser_of_requests_or_waited_for_and_nothing_else() {
         byte[] garbage = randomGarbage();
-        // Beyond its end nothing may be read: there it would find an end of a line.
+        // Pad with newlines: a parser that reads past the end would find a line terminator and fail the test.
         byte[] buffer = Arrays.copyOf(garbage, garbage.length + 100);
         Arrays.fill(buffer, garbage.length, buffer.length, (byte) '\n');
         RequestParser parser = new RequestParser();
@@ -109,7 +109,7 @@ final class RespPropertyTest {
                 parser.feed(garbage, at, piece);
                 at += piece;
                 while (parser.next() != null) {
-                    // Happens to be a reply.
+                    // The garbage happened to form a valid reply; discard it.
                 }
             }
         } catch (RespProtocolException refused) {
@@ -117,7 +117,7 @@ final class RespPropertyTest {
         }
     }
 
-    /// What a connection would see: its requests, and the complaint at the end if there is one.
+    /// Returns the parsed requests, followed by the protocol error if there is one.
     private static List<String> requests(byte[] bytes, int piece) {
         List<String> seen = new ArrayList<>();
         RequestParser parser = new RequestParser();
@@ -154,9 +154,9 @@ final class RespPropertyTest {
         return garbage;
     }
 
-    /// Writes a reply of any kind.
+    /// Writes a reply of a random type.
     ///
-    /// @return what it means, in the words of the vectors
+    /// @return the expected value, in the notation of `resp/vectors.txt`
     private String writeRandom(RespWriter writer, int depth) {
         int kind = random.nextInt(depth < 4 ? 13 : 9);
         int number = random.nextInt();

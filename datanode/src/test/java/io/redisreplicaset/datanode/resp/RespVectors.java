@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The vectors of `resp/vectors.txt`, which says itself how it is to be read.
+/// Loads the test vectors from `resp/vectors.txt`, which documents its own format.
 final class RespVectors {
     private static final Pattern LINE = Pattern.compile("(.*?)\\s+=>\\s+(.*)");
 
-    /// @param line where it stands, for messages
+    /// @param line the line number in the file, for failure messages
     record Vector(int line, String bytesAsWritten, String meaning) {
         byte[] bytes() {
             return unescaped(bytesAsWritten);
@@ -60,7 +60,7 @@ final class RespVectors {
         }
     }
 
-    /// A value in the words of the file.
+    /// Formats a value in the notation of `resp/vectors.txt`.
     static String meaningOf(RespValue value) {
         return switch (value) {
             case RespValue.Simple(String text) -> "text " + quoted(text);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What [ReplyParser] makes of the vectors that it shares with the operator's reader.
+/// Tests [ReplyParser] against the vectors that it shares with the operator's RESP reader.
 final class RespVectorsTest {
     private static final int MAX_BYTES = 1024;
 
@@ -73,7 +73,7 @@ final class RespVectorsTest {
         assertThat(second).isEqualTo(new RespValue.Simple("next"));
     }
 
-    /// In the words of the file.
+    /// Parses the bytes in chunks and returns the result in the notation of `resp/vectors.txt`.
     private static String outcome(byte[] bytes, int piece) {
         ReplyParser parser = new ReplyParser(MAX_BYTES);
         RespValue value = null;

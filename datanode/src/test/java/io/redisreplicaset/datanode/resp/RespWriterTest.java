@@ -14,7 +14,7 @@ final class RespWriterTest {
         return new String(writer.toBytes(), StandardCharsets.UTF_8);
     }
 
-    /// What one reply is in version 2 and in version 3.
+    /// Asserts the RESP2 and RESP3 encodings of one reply.
     private static void has(String version2, String version3, Consumer<RespWriter> reply) {
         for (int version = 2; version <= 3; version++) {
             RespWriterTest test = new RespWriterTest();

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What libraries can't do to the node and to one another. What they are answered as Redis answers them is in the
-/// transcripts.
+/// Tests that function libraries can't harm the node or each other. The transcript tests cover compatibility with
+/// Redis's replies.
 final class FunctionEngineTest {
     private static final long MAX_BYTES = 1 << 20;
 

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What scripts do to themselves, and can't do to anybody else. What they are answered as Redis answers them is in
-/// the transcripts.
+/// Tests the resource limits and the isolation of Lua scripts. The transcript tests cover compatibility with Redis's
+/// replies.
 final class ScriptEngineTest {
     private final ScriptUnderTest script = new ScriptUnderTest();
 
-    // ------------------------------------------------------------------ work without end
+    // ------------------------------------------------------------------ infinite loops
 
     @ParameterizedTest
     @ValueSource(
@@ -137,7 +137,7 @@ final class ScriptEngineTest {
         assertThat(script.run(source)).startsWith("-ERR not enough memory script: ");
     }
 
-    // ------------------------------------------------------------------ what it can reach
+    // ------------------------------------------------------------------ sandbox
 
     @Test
     void nothing_of_the_process_is_there() {
@@ -226,7 +226,7 @@ final class ScriptEngineTest {
 
     @Test
     void an_error_that_is_a_table_without_a_text_is_one_all_the_same() {
-        // redis-server 7.0.15 dies of it.
+        // This script crashes redis-server 7.0.15.
         assertThat(script.run("error({})")).startsWith("-ERR the script failed with a table that has no field 'err'");
     }
 
@@ -329,7 +329,8 @@ final class ScriptEngineTest {
                 .isBetween(1_000_000L, 1_000_000_000L);
     }
 
-    /// So it is also asked whether it may go on: a few steps of such a script copy billions of values.
+    /// Charging the memory also checks whether the script may continue. That matters because a few steps of such a
+    /// script can copy billions of values.
     @Test
     void a_list_of_results_takes_memory_each_time_that_it_is_passed_on() {
         script.allowance = 1 << 20;

@@ -6,7 +6,7 @@ import io.redisreplicaset.datanode.script.ScriptSources.Source;
 import org.junit.jupiter.api.Test;
 
 final class ScriptSourcesTest {
-    /// So many scripts of the largest size fit.
+    /// The number of maximum-size scripts that fit.
     private static final int FITTING = ScriptSources.MAX_BYTES / ScriptSources.MAX_SCRIPT_BYTES - 1;
 
     private final ScriptSources sources = new ScriptSources();

@@ -8,20 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// A script engine with a server that answers what a test says, and ends a script that does not end by itself.
+/// A script engine with a fake server that returns canned replies and kills scripts that run too long.
 final class ScriptUnderTest implements ScriptHost {
     private static final int MAX_LOOKS = 2_000;
 
     final List<String> called = new ArrayList<>();
     final ScriptEngine engine;
 
-    /// What the next command answers, as bytes of the protocol.
+    /// The RESP-encoded reply to the script's next command.
     String answer = "+OK\r\n";
 
-    /// Bytes that scripts may take altogether.
+    /// The remaining memory budget for all scripts, in bytes.
     long allowance = Long.MAX_VALUE;
 
-    /// What the script writes in RESP3 where its caller speaks that.
+    /// The RESP version of the calling client, used to encode the script's reply.
     int protocol = 2;
 
     private int looks;
@@ -49,7 +49,7 @@ final class ScriptUnderTest implements ScriptHost {
 
     /// Runs a script.
     ///
-    /// @return its reply as bytes, each as one character; or its error behind a `-`
+    /// @return its RESP reply, one byte per character, or `-` followed by its error
     String run(String source, String... arguments) {
         AtomicReference<String> answer = new AtomicReference<>("");
         Thread owner = new Thread(null, () -> answer.set(answer(source, arguments)), "owner", 16L << 20);
@@ -62,7 +62,7 @@ final class ScriptUnderTest implements ScriptHost {
         return answer.get();
     }
 
-    /// On a thread with a stack as the node has it.
+    /// Runs the script. The calling thread must have the stack size of the node's main thread.
     private String answer(String source, String... arguments) {
         looks = 0;
         RespWriter reply = new RespWriter();

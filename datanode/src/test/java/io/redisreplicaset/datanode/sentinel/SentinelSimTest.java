@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// Sentinels under lost, late and doubled messages, partitions, restarts and full disks. More seeds:
-/// `-Dsentinel.seeds=10000`; one again: `-Dsentinel.seeds=1 -Dsentinel.firstSeed=N`.
+/// Simulates Sentinels under lost, delayed and duplicated messages, partitions, restarts and full disks. Run more seeds
+/// with `-Dsentinel.seeds=10000`; replay one with `-Dsentinel.seeds=1 -Dsentinel.firstSeed=N`.
 final class SentinelSimTest {
     private static final int FAULTS = 14;
     private static final long HEALING_MILLIS = 180_000;

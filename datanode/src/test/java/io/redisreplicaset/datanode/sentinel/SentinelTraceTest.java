@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/// Failovers to the letter: each file under `sentinel` has the time, who, and an event or an order. After a change that
-/// is meant, `-Dtraces.rewrite=true` writes the files anew; the difference is then what is to be reviewed.
+/// Compares failovers with the golden files under `sentinel`. Each line has the time, the process's port, and an event
+/// or command. After an intended change, regenerate the files with `-Dtraces.rewrite=true` and review the diff.
 final class SentinelTraceTest {
     private static void assertTrace(String name, World world) throws IOException {
         Path golden = Path.of("src/test/resources/sentinel", name + ".trace");

@@ -14,7 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The real machine, with a file that outlives it. What must always hold is checked at each of its events.
+/// Runs the production `SentinelMachine` with an in-memory configuration file that survives restarts. Invariants are
+/// checked at each event.
 final class SimSentinel extends World.Party implements SentinelDisk {
     final Map<Long, World.Pipe> pipes = new HashMap<>();
     final List<SentinelEffect.RunScript> scripts = new ArrayList<>();
@@ -59,7 +60,8 @@ final class SimSentinel extends World.Party implements SentinelDisk {
         tell(meant, _ -> world.after(100, () -> tick(meant)));
     }
 
-    /// @param meant what was on its way to an earlier process is lost
+    /// @param meant the machine that the input is addressed to; the input is dropped if the Sentinel has restarted
+    ///     since
     void tell(SentinelMachine meant, Consumer<SentinelMachine> news) {
         if (world.now < frozenUntil) {
             world.after(frozenUntil - world.now, () -> tell(meant, news));

@@ -4,9 +4,9 @@ import io.redisreplicaset.datanode.resp.RespValue;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// As much of a server as a Sentinel sees.
+/// A simulated Redis server that implements only the commands that Sentinel uses.
 final class SimServer extends World.Party {
-    /// The port of whom it follows; 0 for a master.
+    /// The port of this server's master, or 0 if it is a master.
     int upstream;
 
     long offset = 100;

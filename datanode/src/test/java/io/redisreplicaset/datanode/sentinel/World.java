@@ -15,17 +15,17 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Sentinels and servers in virtual time, on a network that a seed drives. Each is known by its port.
+/// Simulates Sentinels and servers in virtual time, on a network with seeded faults. Ports identify the processes.
 final class World {
     static final String HOST = "10.0.0.1";
 
-    /// Whoever takes connections.
+    /// A simulated process that accepts connections.
     abstract static class Party {
         final World world;
         final int port;
         boolean isUp = true;
 
-        /// Nothing passes between parties on different sides.
+        /// The side of the network partition. No message passes between different sides.
         int side;
 
         Party(World world, int port) {
@@ -41,7 +41,7 @@ final class World {
         }
     }
 
-    /// One connection. What arrives does so in order; behind a lost message nothing does.
+    /// One connection. Messages arrive in order, and once one is lost, all later ones are lost too.
     final class Pipe {
         final SimSentinel caller;
         final Party callee;
@@ -108,7 +108,7 @@ final class World {
         random = new SplittableRandom(seed);
     }
 
-    /// Three servers and Sentinels that have found one another.
+    /// Creates three servers and `sentinelCount` Sentinels, and runs them until they have discovered each other.
     static World settled(long seed, int sentinelCount, int quorum, String... more) {
         World world = new World(seed);
         for (int i = 0; i < 3; i++) {
@@ -176,7 +176,7 @@ final class World {
         trace.add(now + " " + port + " " + text);
     }
 
-    /// The trace with short ids, and without the host that all share.
+    /// Returns the trace with shortened IDs and without the common host address.
     String story() {
         return String.join("\n", trace).replaceAll("0{35}(\\d{5})", "id$1").replaceAll(Pattern.quote(HOST) + "[ :]", "")
                 + "\n";

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The node as users get it: its jar, with the cache that lets it start in a third of the time. The integration tests
-/// start hundreds of nodes.
+/// Runs the node from its packaged jar and AOT cache. The cache cuts startup time to a third, which matters because the
+/// integration tests start hundreds of nodes.
 final class BuiltNode {
     private static final Path IMAGE_TOOLS = Path.of("../config/image");
 
@@ -16,7 +16,7 @@ final class BuiltNode {
 
     private BuiltNode() {}
 
-    /// The last arguments of the JVM, before those of the node.
+    /// Returns the JVM arguments that select the AOT cache and the jar. The node's own arguments follow them.
     static synchronized List<String> arguments() throws IOException {
         Path lib = Path.of("target/dist/lib").toRealPath();
         if (!isTrained) {
@@ -25,14 +25,14 @@ final class BuiltNode {
         }
         List<String> arguments = new ArrayList<>();
         Path cache = lib.resolve("rrs-node.aot");
-        if (Files.exists(cache)) { // not on a machine without Python
+        if (Files.exists(cache)) { // the AOT cache is missing on machines without Python
             arguments.add("-XX:AOTCache=" + cache);
         }
         arguments.addAll(List.of("-jar", lib.resolve("rrs-node.jar").toString()));
         return arguments;
     }
 
-    /// Makes the cache as `make build` does, unless it is newer than the jar.
+    /// Builds the AOT cache as `make build` does, unless it is newer than the jar.
     private static void train(Path lib) throws IOException {
         Process training = new ProcessBuilder(
                         IMAGE_TOOLS.resolve("aot").toString(),

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// What the node's commands are, held to what Redis says of its own.
+/// Compares the node's command metadata (arity, flags, keys, ACL categories) with Redis's.
 final class CommandFactsTest {
-    /// Of a later Redis, or of nobody else.
+    /// Commands from later Redis versions, and this server's own command.
     private static final Set<String> NOT_IN_REDIS = Set.of("client|no-touch", "client|setinfo", "replicaset");
 
     private static List<CommandSpec> all() {

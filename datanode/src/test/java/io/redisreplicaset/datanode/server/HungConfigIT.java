@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A named pipe that nobody writes to stands for a file on a disk that never answers.
+/// A named pipe without a writer simulates a configuration file on a hung disk.
 final class HungConfigIT {
     @TempDir
     Path directory = Path.of("");

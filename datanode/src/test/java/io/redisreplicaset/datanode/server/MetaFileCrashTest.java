@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `node.meta` from its first day, with each call to the file system refused, and a power cut before each later call.
+/// Creates and updates `node.meta`, failing each file-system call in turn and simulating a power loss before every
+/// call.
 final class MetaFileCrashTest {
     private static final int PROMISES = 5;
 
@@ -38,7 +39,7 @@ final class MetaFileCrashTest {
             };
         }
 
-        /// @param restarts the refused call is the last one of its process, and another process goes on
+        /// @param restarts whether the process exits at the failed call and a new one reopens the file
         Life live(boolean restarts) throws IOException {
             try (FileChannel lock = FileChannel.open(Files.createFile(directory.resolve("lock")))) {
                 MetaFile file = null;

@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 
-/// A node as a process of its own, and its log.
+/// A data node running as a child process, with its log.
 public final class NodeProcess implements Server {
-    /// What every node of the tests takes as the password of its set.
+    /// The set's internal password, used by all test nodes.
     public static final String SET_PASSWORD = "between-nodes";
 
-    /// What follows from it for the users `replicaset:node` and `replicaset:backup`.
+    /// The passwords derived from `SET_PASSWORD` for the users `replicaset:node` and `replicaset:backup`.
     public static final String NODE_PASSWORD = "32277760e579af9a1ead69f80e91dbd56b2b88e684904343b22cff571ee5759c";
 
     public static final String BACKUP_PASSWORD = "8862c677b60634f852b1a0172f6230630166aaf5ef539cb9179e43a6b9979542";
 
-    /// `-Drrs.io-threads=3` runs any test on nodes that have such threads.
+    /// Pass `-Drrs.io-threads=3` to run any test against nodes with I/O threads.
     private static final String IO_THREADS = System.getProperty("rrs.io-threads", "1");
 
     private static final long NO_LIMIT = -1;
@@ -39,12 +39,12 @@ public final class NodeProcess implements Server {
         this.port = port;
     }
 
-    /// What a node is started with.
+    /// The launch options of a node.
     ///
-    /// @param configFile its directives come before the others, which therefore win
-    /// @param logDirectory where its log goes, and what else a test needs beside its data
-    /// @param maxFileKilobytes files of it can't get larger: the disk is full to it
-    /// @param port 0 for any that is free
+    /// @param configFile read first, so command-line directives override it
+    /// @param logDirectory the directory for the log and other test files that are not the node's data
+    /// @param maxFileKilobytes the file size limit (`ulimit -f`), which simulates a full disk
+    /// @param port 0 for any free port
     public record Wish(
             Path directory,
             Path logDirectory,
@@ -120,7 +120,7 @@ public final class NodeProcess implements Server {
         }
     }
 
-    /// A line of `INFO persistence`.
+    /// Returns the value of an `INFO persistence` field.
     static String info(Jedis client, String name) {
         return client.info("persistence")
                 .lines()
@@ -166,7 +166,7 @@ public final class NodeProcess implements Server {
         }
     }
 
-    /// From now on every write to a file fails, for which nobody need be root; or it succeeds again.
+    /// Makes all file writes of the node fail, or succeed again. Uses `prlimit`, so it does not need root.
     public void refuseWrites(boolean wanted) throws IOException {
         String limit = wanted ? "0:unlimited" : "unlimited:unlimited";
         try {
@@ -182,7 +182,7 @@ public final class NodeProcess implements Server {
         }
     }
 
-    /// A node that stopped over a fault of its own fails every test, whatever the test was about.
+    /// Kills the node. Fails the test if the node had already exited with an internal error.
     @Override
     public void close() {
         boolean hasFault = !process.isAlive() && process.exitValue() == FAULT;

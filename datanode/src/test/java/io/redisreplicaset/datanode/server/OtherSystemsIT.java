@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/// A whole node where the system is not what it is usually: the node works, or says why not and fails.
+/// On an unusual operating system or JVM, a node must either work or exit with an error that gives the reason.
 final class OtherSystemsIT {
     private static final String NOT_LINUX = "-Dos.name=FreeBSD";
 
@@ -46,7 +46,7 @@ final class OtherSystemsIT {
     @Test
     void a_node_that_dies_of_an_error_of_the_jvm_does_not_report_success() throws IOException {
         Wish crippled = Wish.in(directory).withJvmOptions("--limit-modules=java.base");
-        NodeProcess node = NodeProcess.started(crippled); // not closed: that fails a test where the code is 70
+        NodeProcess node = NodeProcess.started(crippled); // not closed: close() throws on exit code 70
 
         assertThat(node.exitCode()).as(node.log()).isEqualTo(70);
         assertThat(node.log()).contains("NoClassDefFoundError");

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `notify-keyspace-events` and scripts on a member, in virtual time. `RuntimeStateIT` has real processes.
+/// Tests the replication of `notify-keyspace-events` and scripts within a set, in virtual time. `RuntimeStateIT` uses
+/// real processes.
 final class RuntimeStateTest {
     private static final String RECORD = "REPLCONF GETACK * replicaset-";
     private static final String OTHER_VOTER = "b".repeat(40);

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A small file system of its own, which can be filled to the last block, made read-only, and made to hang. Only root
-/// may mount one: without that the test is reported as skipped.
+/// A small loop-mounted file system that a test can fill completely or freeze. Mounting needs root; without it, the
+/// test is skipped.
 public final class SmallDisk implements AutoCloseable {
     private static final String SIZE = "8M";
     private static final int PATIENCE_SECONDS = 20;
@@ -23,13 +23,13 @@ public final class SmallDisk implements AutoCloseable {
         this.image = image;
     }
 
-    /// Mounts it on `directory`, which is made where it is not there.
+    /// Mounts a new file system on `directory`, creating the directory if needed.
     public static SmallDisk at(Path directory) throws IOException {
         Files.createDirectories(directory);
         Path image = directory.resolveSibling(directory.getFileName() + ".img");
         SmallDisk disk = new SmallDisk(directory, image);
         boolean isMounted = ends("truncate", "-s", SIZE, image.toString())
-                // No block is kept back for root, who runs the test.
+                // Reserve no blocks for root (-m 0), because the test runs as root.
                 && ends("mkfs.ext4", "-q", "-m", "0", image.toString())
                 && ends("mount", "-o", "loop", image.toString(), directory.toString());
         assumeTrue(isMounted, "this user may not mount a file system of its own");
@@ -57,10 +57,10 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /// Nothing more can be written, not a byte.
+    /// Fills the file system so that no further byte can be written.
     public void fill() throws IOException {
         ends("dd", "if=/dev/zero", "of=" + directory.resolve("ballast"), "bs=64k", "conv=fsync");
-        // What is smaller than a block of `dd` fits in as well.
+        // Fill the remaining space, which is too small for a 64 KiB write.
         ends("dd", "if=/dev/zero", "of=" + directory.resolve("crumbs"), "bs=1k", "conv=fsync");
     }
 
@@ -69,7 +69,7 @@ public final class SmallDisk implements AutoCloseable {
         Files.deleteIfExists(directory.resolve("crumbs"));
     }
 
-    /// Whatever writes to it or syncs it does not come back until [#thaw].
+    /// Blocks all writes and fsyncs on this file system until [#thaw].
     public void freeze() throws IOException {
         isFrozen = true;
         run("fsfreeze", "--freeze", directory.toString());
@@ -85,7 +85,7 @@ public final class SmallDisk implements AutoCloseable {
     @Override
     public void close() throws IOException {
         thaw();
-        // Also where a process that is about to end still has a file open.
+        // A lazy unmount succeeds even if an exiting process still has a file open.
         run("umount", "--lazy", directory.toString());
         Files.deleteIfExists(image);
     }

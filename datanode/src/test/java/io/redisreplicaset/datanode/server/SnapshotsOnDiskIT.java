@@ -24,7 +24,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.SetParams;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// Snapshots of a node that is a process: with its signals, its exit codes, its disk, its bounds.
+/// Tests RDB snapshots of a real node process: signals, exit codes, disk failures and resource limits.
 final class SnapshotsOnDiskIT {
     private static final String NO_SAVE_POINTS = "";
 
@@ -208,7 +208,7 @@ final class SnapshotsOnDiskIT {
                 client.say("SET", "flushed", "1");
                 client.say("SAVE");
 
-                // One burst: no background save can end between the two.
+                // Pipeline both commands, so that no background save can finish between them.
                 client.sendText(flush + "\r\nINFO persistence\r\n");
 
                 assertThat(client.readText()).isEqualTo("OK");
@@ -221,7 +221,7 @@ final class SnapshotsOnDiskIT {
 
     @Test
     void a_background_save_needs_no_second_heap() throws IOException {
-        // 60 MB of values in a heap of 110: a copy of them, or of the file, would not fit.
+        // 60 MB of values and a 110 MB heap: a second copy of the values, or of the RDB file, would not fit.
         Wish tight = Wish.in(directory, "--save", NO_SAVE_POINTS)
                 .withJvmOptions("-Xmx110m", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError");
         try (NodeProcess node = NodeProcess.serving(tight);
@@ -230,7 +230,7 @@ final class SnapshotsOnDiskIT {
             String before = node.digest();
             client.configSet("rdb-key-save-delay", "100");
             client.bgsave();
-            // About a sixth of it changes while it is saved.
+            // Overwrite about 1/6 of the keys during the save.
             populate(client, 10_000, "key", 1000);
             client.configSet("rdb-key-save-delay", "0");
             awaitNoSave(client);

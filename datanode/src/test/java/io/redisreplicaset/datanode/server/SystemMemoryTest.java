@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import io.redisreplicaset.datanode.engine.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
-/// A pod's limit can be changed while it runs.
+/// Tests the memory budget, including changes to the memory limit of a running pod.
 final class SystemMemoryTest {
     private static final long MB = 1L << 20;
     private static final long TEN_SECONDS = 10_000_000_000L;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/// A node in a unit of `Type=notify`. The test listens where systemd would.
+/// Runs a node as in a systemd unit with `Type=notify`. The test listens on `NOTIFY_SOCKET` in place of systemd.
 @EnabledOnOs(OS.LINUX)
 final class SystemdIT {
     private static final long PATIENCE_SECONDS = 60;
@@ -45,7 +45,7 @@ final class SystemdIT {
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    /// @param isAbstract the socket has a name that is no file
+    /// @param isAbstract whether the socket is in Linux's abstract namespace instead of the file system
     @ParameterizedTest
     @CsvSource({"systemd, false", "auto, true"})
     void the_node_stays_in_the_foreground_and_tells_when_it_is_ready_and_when_it_stops(String mode, boolean isAbstract)

@@ -38,14 +38,14 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// An [EngineUnderTest] with real replication, snapshots and membership, wired as in [DataNode]. It has no socket and
-/// no thread: a test plays its upstreams and replicas, and its disk works in the turns.
+/// An [EngineUnderTest] with real replication, snapshots and membership, wired as in [DataNode]. It has no sockets or
+/// threads: the test acts as its upstreams and replicas, and disk I/O runs after each event-loop iteration.
 public final class WiredNode {
     public static final String SET_PASSWORD = "between-nodes";
     private static final long SECOND = 1_000_000_000L;
     private static final long TICK_MILLIS = 100;
 
-    /// Enough for a small snapshot to go through a file.
+    /// Enough event-loop iterations to write a small snapshot to a file and read it back.
     private static final int TURNS_TO_REST = 12;
 
     public final FakeUpstreams upstreams = new FakeUpstreams(this::settle);
@@ -57,7 +57,7 @@ public final class WiredNode {
 
     private record RealParts(Replication replication, Snapshots snapshots, Optional<ReplicaSetMember> member) {}
 
-    /// A node of no set.
+    /// Creates a standalone node, which is not a member of a set.
     ///
     /// @param configuration lines of a `redis.conf`
     public static WiredNode alone(Path directory, String... configuration) {
@@ -78,7 +78,7 @@ public final class WiredNode {
 
     private WiredNode(Path directory, Optional<MembershipConfig> set, String... configuration) {
         List<RealParts> made = new ArrayList<>();
-        // Nodes of one test must not draw the same ids.
+        // Seed by name, so that the nodes of one test generate different IDs.
         long seed = set.map(MembershipConfig::name).orElse("").hashCode();
         engine = EngineUnderTest.wired(seed, (core, fakes) -> wire(core, fakes, set, made), configuration);
         parts = made.getFirst();
@@ -133,14 +133,14 @@ public final class WiredNode {
 
     // ------------------------------------------------------------------ time
 
-    /// The event loop has its rounds until all is done that takes no time.
+    /// Runs the event loop, without advancing the clock, until pending work is done.
     public void settle() {
         for (int i = 0; i < TURNS_TO_REST; i++) {
             turn();
         }
     }
 
-    /// Time passes, with every tick that there is in it.
+    /// Advances the clock, running an event-loop iteration at every tick.
     public void pass(long millis) {
         for (long left = millis; left > 0; left -= TICK_MILLIS) {
             engine.clock.advanceMillis(Math.min(left, TICK_MILLIS));
@@ -165,17 +165,17 @@ public final class WiredNode {
         return engine.client();
     }
 
-    /// What a new client hears to one request, by the time that the node has come to rest.
+    /// Sends a space-separated command from a new client and returns the reply once the event loop is idle.
     public String ask(String line) {
         return answer(client(), line.split(" ", -1));
     }
 
-    /// The same for arguments that contain blanks.
+    /// Sends a command from a new client and returns the reply. The arguments may contain spaces.
     public String ask(String... words) {
         return answer(client(), words);
     }
 
-    /// The same for `REPLICASET` and these words, from the coordinator.
+    /// Sends `REPLICASET` with these arguments as the coordinator and returns the reply.
     public String order(String words) {
         ClientUnderTest coordinator = client();
         coordinator.send("AUTH replicaset " + SET_PASSWORD);
@@ -214,9 +214,9 @@ public final class WiredNode {
         return Long.parseLong(info("master_repl_offset"));
     }
 
-    // ------------------------------------------------------------------ the set
+    // ------------------------------------------------------------------ membership
 
-    /// Makes this member the master of an epoch in which every voter must hold a write.
+    /// Promotes this node to master of `epoch`, with a write quorum of all voters.
     public void promote(long epoch, String... otherVoters) {
         List<String> voters = new ArrayList<>(List.of(otherVoters));
         voters.add(status("nodeId"));
@@ -225,7 +225,7 @@ public final class WiredNode {
                 .doesNotStartWith("-");
     }
 
-    /// Another voter says that it holds all that this master has.
+    /// Simulates another voter's ack of this master's current offset.
     public void ackedBy(String nodeId, long epoch) {
         assertThat(parts.member().orElseThrow().history().acked(nodeId, epoch, offset()))
                 .isTrue();
@@ -238,19 +238,19 @@ public final class WiredNode {
         settle();
     }
 
-    /// The same without running the event loop, for the middle of a script.
+    /// Delivers a replica's heartbeat reply without running the event loop, for use while a script runs.
     public void answerHeartbeat(String name, String nodeId, long epoch) {
         var answer = new HeartbeatAnswer(nodeId, name, epoch, "replica", epoch, 0);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
     }
 
-    /// The same from the master of that epoch.
+    /// Delivers a heartbeat reply from the master of `epoch`, without running the event loop.
     public void answerHeartbeatAsMaster(String name, String nodeId, long epoch) {
         var answer = new HeartbeatAnswer(nodeId, name, epoch, "master", epoch, 0);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
     }
 
-    /// The same from a peer whose main thread is busy.
+    /// Delivers a heartbeat reply from a peer whose main thread is busy.
     public void busyHeartbeatFrom(String name, String nodeId, String role) {
         var answer = new HeartbeatAnswer(nodeId, name, 1, role, 1, Long.MAX_VALUE, 1000, 0);
         parts.member().orElseThrow().peers().answered(name, engine.clock.nanos(), answer);
@@ -279,8 +279,8 @@ public final class WiredNode {
         }
     }
 
-    /// The snapshot and the stream go the way of the replies, as they do on a socket. A test stalls a replica by giving
-    /// its connection pending bytes.
+    /// Sends the snapshot and the replication stream over the same connection as the replies, as a socket would. A
+    /// test stalls a replica by giving its connection pending bytes.
     private record Output(Connection connection) implements ReplicaOutput {
         @Override
         public boolean canTakeMore() {

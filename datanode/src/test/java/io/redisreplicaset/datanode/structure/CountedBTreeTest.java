@@ -36,14 +36,14 @@ final class CountedBTreeTest {
         return new CountedBTree(memory, CountedBTree.create(memory, hasWeights));
     }
 
-    /// Records are mere numbers here: a tree never looks into them.
+    /// Record references can be arbitrary integers here, because the tree never dereferences them.
     private record Entry(long number, int record, int weight) {}
 
     private static SeekPredicate placeOf(long number, int record) {
         return (otherNumber, other) -> otherNumber != number ? otherNumber < number : other < record;
     }
 
-    /// A record that was removed may be freed: nobody may ask for its order any more.
+    /// Returns a predicate that fails if the tree compares against a removed record, which may already be freed.
     private static SeekPredicate placeAmong(Set<Integer> present, Entry entry) {
         SeekPredicate place = placeOf(entry.number, entry.record);
         return (number, other) -> {
@@ -84,7 +84,7 @@ final class CountedBTreeTest {
         }
     }
 
-    /// With few numbers it is mostly the record that decides.
+    /// With few distinct numbers, most comparisons tie and are decided by the record.
     @ParameterizedTest
     @CsvSource({"CHECKED, 3", "REAL, 3", "REAL, 1000000000"})
     void keeps_the_order_that_a_sorted_set_keeps(Memories memories, int numbers) {
@@ -93,7 +93,7 @@ final class CountedBTreeTest {
         Set<Integer> present = new HashSet<>();
         for (int i = 1; i <= 40_000; i++) {
             int share = i / 10_000 % 2 == 0 ? 80 : 15;
-            // Every other thousand in a row, so that whole leaves run empty between full ones.
+            // Alternate 1,000 random and 1,000 consecutive records, so that whole leaves empty between full ones.
             int record = i / 1_000 % 2 == 0 ? random.nextInt(5_000) : i % 5_000;
             Entry entry = new Entry((long) record * 7919 % numbers - numbers / 2, record, 1);
             SeekPredicate place = placeAmong(present, entry);
@@ -140,7 +140,7 @@ final class CountedBTreeTest {
             int index = random.nextInt(expected.size() + 1);
             long position =
                     expected.subList(0, index).stream().mapToLong(Entry::weight).sum();
-            // Any element of an entry leads to it.
+            // Any position within an entry's weight must resolve to that entry.
             int inside = index < expected.size() ? random.nextInt(expected.get(index).weight) : 0;
             TreeCursor cursor = tree.at(position + inside);
             assertThat(cursor.position()).as("seed %s", seed).isEqualTo(position);

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class KeyHashTest {
-    /// The two halves of a secret, how many bytes, and their SipHash-1-3 with its halves folded by exclusive or: as
-    /// CPython 3.11 has it, whose `hash(bytes)` is that function under a secret of `PYTHONHASHSEED`.
+    /// Columns: both halves of the secret, the input length in bytes, and the SipHash-1-3 with its halves XORed.
+    /// The values come from CPython 3.11, whose `hash(bytes)` is SipHash-1-3 keyed by `PYTHONHASHSEED`.
     @ParameterizedTest
     @CsvSource({
         "0,0,1,1530482902",
@@ -80,7 +80,7 @@ final class KeyHashTest {
             inBucket.merge(hash.hash(key, 0, key.length) & 0xFFF, 1, Integer::sum);
         }
 
-        // 16 each on the average.
+        // Each bucket gets 16 keys on average.
         assertThat(inBucket).hasSize(1 << 12);
         assertThat(inBucket.values()).allSatisfy(count -> assertThat(count).isBetween(1, 50));
     }

@@ -68,7 +68,7 @@ final class ListpackTest {
         };
     }
 
-    /// What redis-server 7.0.15 answers to DUMP for such a list, without what is around the listpack.
+    /// The expected bytes are the listpack inside redis-server 7.0.15's DUMP payload for the same list.
     @Test
     void is_a_listpack_byte_for_byte() {
         Listpack packed = Listpack.create(memory);
@@ -157,7 +157,7 @@ final class ListpackTest {
             } else if (i % 1_000 == 600) {
                 memory.endSnapshot();
             }
-            packed = new Listpack(memory, packed.reference()); // as the next command does
+            packed = new Listpack(memory, packed.reference()); // reopen the listpack, as each command does
             change(packed, expected, i / 1_000 % 2 == 0);
             memory.endCommand();
             if (i % 50 == 0) {

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.structure;
 import io.redisreplicaset.datanode.memory.CheckedMemory;
 import io.redisreplicaset.datanode.memory.Memory;
 
-/// What the properties of all blocks are shown on.
+/// The `Memory` implementations on which the data structure tests run.
 public enum Memories {
     CHECKED {
         @Override

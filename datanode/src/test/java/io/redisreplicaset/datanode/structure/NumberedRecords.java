@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.memory.DataReader;
 import io.redisreplicaset.datanode.memory.Memory;
 import java.nio.charset.StandardCharsets;
 
-/// Records for tests: a place, the key's length, the key.
+/// A record layout for tests: position in the sampling index, key length, key bytes.
 final class NumberedRecords implements KeyLayout {
     private static final int KEY = 8;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class DecimalTextTest {
     private static boolean isLong(String text) {
-        // Digits around it: a bound that is not kept would be seen.
+        // Pad with digits, so that an out-of-bounds read changes the result.
         byte[] bytes = ("9" + text + "9").getBytes(StandardCharsets.ISO_8859_1);
         return DecimalText.isLong(bytes, 1, bytes.length - 2);
     }

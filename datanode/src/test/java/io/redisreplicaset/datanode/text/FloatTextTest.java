@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class FloatTextTest {
-    /// Each line is what a client gives as a score, and what the server answers when it is asked for that score.
+    /// Each line holds a score as a client sends it, followed by Redis's reply when that score is read back.
     private static List<String> answersOfRedis() throws IOException {
         try (InputStream in = Objects.requireNonNull(FloatTextTest.class.getResourceAsStream("/text/floats.txt"))) {
             return new String(in.readAllBytes(), StandardCharsets.US_ASCII)

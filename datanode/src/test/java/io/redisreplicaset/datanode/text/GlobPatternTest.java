@@ -100,7 +100,7 @@ final class GlobPatternTest {
 
     @Test
     void is_not_led_into_trying_everything() {
-        // A matcher that goes back to every star would be busy for longer than this machine will stand.
+        // A matcher that backtracks to every star would take exponential time on this pattern.
         assertThat(matches("a*".repeat(500) + "b", "a".repeat(20_000))).isFalse();
     }
 
@@ -140,7 +140,7 @@ final class GlobPatternTest {
                 && triesEverything(pattern.substring(end), text.substring(1));
     }
 
-    /// Behind the first element, which is no star.
+    /// Returns the index after the pattern's first element, which must not be a star.
     private static int elementEnd(String pattern) {
         if (pattern.charAt(0) == '\\') {
             return Math.min(2, pattern.length());

@@ -25,7 +25,7 @@ public record Authority(Pair own) {
 
     /// A certificate and its key in PKCS#8.
     public record Pair(Path certificate, Path key) {
-        /// As OpenSSL computes it.
+        /// Returns the certificate's SHA-256 fingerprint as computed by OpenSSL.
         public String fingerprint() {
             String line = openssl("x509 -noout -fingerprint -sha256 -in", certificate);
             return line.substring(line.indexOf('=') + 1)
@@ -43,7 +43,7 @@ public record Authority(Pair own) {
         return issue(name, EC);
     }
 
-    /// @param kind what follows `-newkey`
+    /// @param kind the key type, as the argument of `openssl req -newkey`
     public Pair issue(String name, String kind) {
         return make(
                 own.key.resolveSibling("."),
@@ -64,7 +64,7 @@ public record Authority(Pair own) {
         return pair;
     }
 
-    /// The directives of a server, ours or Redis, that shows this certificate and trusts this authority.
+    /// Returns the arguments that make a data node or redis-server present this certificate and trust this CA.
     public List<String> directives(Pair shown) {
         return List.of(
                 "--tls-cert-file", shown.certificate.toString(),
@@ -72,9 +72,9 @@ public record Authority(Pair own) {
                 "--tls-ca-cert-file", own.certificate.toString());
     }
 
-    /// Sockets of a client that trusts this authority, made by the JDK's own means.
+    /// Returns a JDK socket factory for a client that trusts this CA.
     ///
-    /// @param shown null for a client without a certificate
+    /// @param shown the client certificate, or null for none
     public SSLSocketFactory sockets(@Nullable Pair shown) {
         try (InputStream in = Files.newInputStream(own.certificate)) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
@@ -99,7 +99,7 @@ public record Authority(Pair own) {
         return keys.getKeyManagers();
     }
 
-    /// @param words a text is split at its blanks, a path is not
+    /// @param words the arguments; strings are split at spaces, paths are not
     public static String openssl(Object... words) {
         List<String> command = new ArrayList<>(List.of("openssl"));
         for (Object each : words) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class BusyPollPolicyTest {
     private final BusyPollPolicy lingering = new BusyPollPolicy();
 
-    /// @param finds whether a request comes in time before the sleep of that number
+    /// @param finds whether busy polling before the sleep with this index finds a request
     private int triesIn(int sleeps, IntPredicate finds) {
         int tries = 0;
         for (int sleep = 0; sleep < sleeps; sleep++) {

@@ -40,7 +40,7 @@ final class MainThreadQueueTest {
     void lets_a_thread_wait_while_it_is_full() throws InterruptedException {
         inbox.put(() -> {}, MainThreadQueue.MAX_BYTES);
 
-        // An interrupted thread is thrown out of a wait at once.
+        // With the interrupt flag set, a put that would block throws immediately instead.
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> inbox.put(() -> {}, 1)).isInstanceOf(InterruptedException.class);
         inbox.runBatch();

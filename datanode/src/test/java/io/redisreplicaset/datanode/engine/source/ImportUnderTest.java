@@ -13,22 +13,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The master of a set in epoch 1, and a source that a test plays: its stream, and the line for questions and orders.
+/// A master in epoch 1 that imports from a fake source. The test drives the source's side of both connections: the
+/// replication link and the control connection.
 final class ImportUnderTest {
     static final String SOURCE_ID = "a".repeat(40);
     static final String ACCESS = "token first\nhost source.example\nport 6380";
 
     final WiredNode node;
 
-    /// Where the history of the source ends, by its own word.
+    /// The replication ID and offset that the source reports.
     String id = SOURCE_ID;
 
     long offset = 100;
 
-    /// Further lines of its `INFO replication`.
+    /// Extra lines for the source's `INFO replication` reply.
     String moreInfo = "";
 
-    /// Its answers to requests, where they are not the usual ones.
+    /// Overrides of the source's default replies, by request.
     final Map<String, String> answers = new HashMap<>();
 
     private int streamAttempt;
@@ -39,12 +40,12 @@ final class ImportUnderTest {
         node.promote(1, otherVoters);
     }
 
-    /// `REPLICASET SOURCE` with these words.
+    /// Sends `REPLICASET SOURCE` with these arguments.
     String order(String words) {
         return node.order("SOURCE set-1 1 " + words);
     }
 
-    /// @param access lines of a name, a blank and a value
+    /// @param access the connection settings, one `name value` pair per line
     static String sealed(String password, String access) {
         Base64.Encoder base64 = Base64.getEncoder();
         return Seals.of(
@@ -55,20 +56,20 @@ final class ImportUnderTest {
                         .collect(Collectors.joining("\n")));
     }
 
-    /// Tells the master where the source is. It begins to open both connections.
+    /// Sends the source's connection settings to the master, which starts to open both connections.
     void link(String access) {
         streamAttempt = node.upstreams.attempts().size();
         lineAttempt = streamAttempt + 1;
         assertThat(order("LINK " + sealed(WiredNode.SET_PASSWORD, access))).doesNotStartWith("-");
     }
 
-    /// The set holds the key `k` of the source, up to offset 100, and both connections are at rest.
+    /// Completes a full sync: the set holds the source's key `k` at offset 100, and both connections are idle.
     void follow() {
         order("BEGIN");
         link(ACCESS);
         line().opens();
         answer(); // the login
-        answer(); // the first of the questions that come each second
+        answer(); // the first once-per-second INFO poll
         stream().shakesHands();
         stream().givesCopy(id, offset, "k");
         assertThat(stream().heard()).containsExactly("REPLCONF ACK 100");
@@ -82,26 +83,26 @@ final class ImportUnderTest {
         return node.upstreams.attempts().get(lineAttempt);
     }
 
-    /// The source takes a write, and sends it on.
+    /// Advances the source's offset and sends the commands on its replication stream.
     void write(String... commands) {
         offset += stream().streams(commands);
     }
 
-    /// The master has connected again for the stream.
+    /// Accepts the master's new replication connection and completes the handshake.
     ///
-    /// @return what it asks for
+    /// @return the master's sync request
     String acceptStream() {
         streamAttempt = node.upstreams.attempts().size() - 1;
         return stream().shakesHands();
     }
 
-    /// The master has connected again for its line.
+    /// Accepts the master's new control connection.
     void acceptLine() {
         lineAttempt = node.upstreams.attempts().size() - 1;
         line().opens();
     }
 
-    /// Answers all that was said on the line.
+    /// Replies to all pending requests on the control connection.
     ///
     /// @return those requests, without INFO
     List<String> answer() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The master of a set as the replica of a source, up to the cut-over.
+/// Tests a set's master while it replicates from an external source, up to the cut-over.
 final class ImporterTest {
     private static final String ID = ImportUnderTest.SOURCE_ID;
     private static final String OTHER_ID = "b".repeat(40);
@@ -30,7 +30,7 @@ final class ImporterTest {
         return node.replicationId().substring(0, 8);
     }
 
-    // ------------------------------------------------------------------ orders
+    // ------------------------------------------------------------------ REPLICASET commands
 
     @Test
     void data_are_given_up_only_by_their_name_and_stay_until_the_copy_is_whole() {
@@ -131,7 +131,7 @@ final class ImporterTest {
         assertThat(node.ask("SET k v")).isEqualTo("-READONLY This set was cut over to another one");
     }
 
-    // ------------------------------------------------------------------ the stream
+    // ------------------------------------------------------------------ replication stream
 
     @Test
     void a_copy_of_the_source_begins_another_history_which_the_replicas_must_copy_in_turn() {
@@ -159,7 +159,7 @@ final class ImporterTest {
         assertThat(source.stream().heard()).containsExactly("REPLCONF ACK " + source.offset);
     }
 
-    /// WAIT and SHUTDOWN of the source wait for that ack.
+    /// WAIT and SHUTDOWN on the source block until this ack arrives.
     @Test
     void a_source_that_asks_for_an_ack_gets_it_at_once() {
         source.follow();
@@ -246,9 +246,9 @@ final class ImporterTest {
         assertThat(node.replicationId()).isNotEqualTo(id);
     }
 
-    // ------------------------------------------------------------------ copies that are refused
+    // ------------------------------------------------------------------ rejected full syncs
 
-    /// The source is another process, which offers a copy of [#OTHER_ID].
+    /// Simulates a restarted source that offers a full sync with replication ID [#OTHER_ID].
     private void sourceComesBack() {
         source.stream().closes();
         source.id = OTHER_ID;
@@ -296,7 +296,7 @@ final class ImporterTest {
         assertThat(node.status("sourceError")).isEqualTo("the source is this set itself, or a replica of it");
     }
 
-    // ------------------------------------------------------------------ the line
+    // ------------------------------------------------------------------ control connection
 
     @Test
     void the_source_is_asked_each_second_how_far_it_is_and_that_is_the_lag() {

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The cut-over: what the source is told, and when the set takes writes. The set has two voters, and needs both.
+/// Tests the cut-over: which commands the source receives, and when the set starts to accept writes. The set has two
+/// voters and a write quorum of two.
 final class SourceSessionTest {
     private static final String VOTER = "c".repeat(40);
     private static final String SURVEY = "CONFIG GET min-replicas-to-write";
@@ -44,7 +45,7 @@ final class SourceSessionTest {
         assertThat(writer.received()).isEqualTo("+OK");
     }
 
-    /// The source holds its writes, and the last one that it took has not reached the other voter.
+    /// Runs the cut-over until writes on the source are paused. The last write has not reached the other voter.
     private void reachHolding() {
         source.order("CUTOVER safe");
         assertThat(source.answer()).containsExactly(SURVEY);
@@ -52,7 +53,7 @@ final class SourceSessionTest {
         assertThat(source.answer()).containsExactly(PAUSE);
     }
 
-    /// The fence was sent, and is not answered yet.
+    /// Runs the cut-over until the command that blocks writes on the source is sent but not yet answered.
     private void reachFencing() {
         reachHolding();
         voterCatchesUp();
@@ -155,7 +156,7 @@ final class SourceSessionTest {
         assertThat(node.status("cutover")).isEqualTo("failed");
     }
 
-    /// The source may be closed already: to give up would leave both sides without writes.
+    /// The source may already reject writes, so aborting could leave neither side writable.
     @Test
     void a_fence_whose_answer_is_lost_is_set_again() {
         reachFencing();

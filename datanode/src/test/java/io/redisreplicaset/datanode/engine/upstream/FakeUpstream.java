@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.engine.snapshot.RdbMetadataSource;
 import io.redisreplicaset.datanode.engine.snapshot.SnapshotFixture;
 import java.util.List;
 
-/// One connection to an upstream, whose other end a test plays. Bytes are told as characters.
+/// A fake replication connection whose upstream side the test drives. Strings hold one byte per character.
 public final class FakeUpstream implements UpstreamConnection {
     private final String address;
     private final Listener listener;
@@ -31,7 +31,7 @@ public final class FakeUpstream implements UpstreamConnection {
         return new String(other.snapshot(RdbMetadataSource.NONE), ISO_8859_1);
     }
 
-    // ------------------------------------------------------------------ what the upstream does
+    // ------------------------------------------------------------------ actions of the upstream
 
     public void opens() {
         tell(listener::opened);
@@ -46,12 +46,12 @@ public final class FakeUpstream implements UpstreamConnection {
     }
 
     public void sends(String bytes) {
-        // In the middle of a buffer, as a socket's bytes are.
+        // Pad both ends, because a real socket delivers a slice of a larger buffer.
         byte[] buffer = ("??" + bytes + "??").getBytes(ISO_8859_1);
         tell(() -> listener.received(buffer, 2, buffer.length - 2));
     }
 
-    /// The same in the middle of an event-loop iteration.
+    /// Delivers bytes in the middle of an event-loop iteration, without running the event loop afterwards.
     public void arrives(String bytes) {
         listener.received(bytes.getBytes(ISO_8859_1), 0, bytes.length());
     }
@@ -60,16 +60,16 @@ public final class FakeUpstream implements UpstreamConnection {
         sends(String.join("\r\n", lines) + "\r\n");
     }
 
-    /// @return how many bytes that was
+    /// @return the number of bytes sent
     public long streams(String... commands) {
         String bytes = RequestText.wire(commands);
         sends(bytes);
         return bytes.length();
     }
 
-    /// Opens, and agrees to all until it is asked for data.
+    /// Opens the connection and accepts every handshake command up to the sync request.
     ///
-    /// @return that request
+    /// @return the sync request
     public String shakesHands() {
         opens();
         assertThat(heard()).containsExactly("PING");
@@ -78,7 +78,7 @@ public final class FakeUpstream implements UpstreamConnection {
         return String.join("\n", heard());
     }
 
-    /// Answers PSYNC with a whole copy that has one key.
+    /// Replies to PSYNC with a full sync whose snapshot has one key.
     public void givesCopy(String id, long offset, String key) {
         String snapshot = snapshotWith(key);
         sends("+FULLRESYNC " + id + " " + offset + "\r\n$" + snapshot.length() + "\r\n" + snapshot);
@@ -104,19 +104,19 @@ public final class FakeUpstream implements UpstreamConnection {
         }
     }
 
-    // ------------------------------------------------------------------ what the node has done
+    // ------------------------------------------------------------------ observations of the node
 
-    /// The requests since the last look, as [RequestText] writes them.
+    /// Returns the requests that the node has sent since the last call, formatted by [RequestText].
     public List<String> heard() {
         return RequestText.lines(wire.takeSent());
     }
 
-    /// Either side has ended it.
+    /// Whether either side has closed the connection.
     public boolean isOver() {
         return isOver;
     }
 
-    /// Whether the node reads from it.
+    /// Whether the node has reading enabled on this connection.
     public boolean isRead() {
         return wire.isRead();
     }

@@ -3,12 +3,12 @@ package io.redisreplicaset.datanode.engine.upstream;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The way to upstreams without a network: a test plays the other end of each connection.
+/// An in-memory connector: the test drives the upstream side of each connection.
 public final class FakeUpstreams implements UpstreamConnection.Connector {
     private final List<FakeUpstream> attempts = new ArrayList<>();
     private final Runnable settle;
 
-    /// @param settle gives the node its turns, behind all that an upstream does
+    /// @param settle runs the node's event loop after each action of an upstream
     public FakeUpstreams(Runnable settle) {
         this.settle = settle;
     }
@@ -19,7 +19,7 @@ public final class FakeUpstreams implements UpstreamConnection.Connector {
         return last();
     }
 
-    /// Every attempt to connect so far, in their order.
+    /// All connection attempts so far, oldest first.
     public List<FakeUpstream> attempts() {
         return List.copyOf(attempts);
     }
@@ -28,7 +28,8 @@ public final class FakeUpstreams implements UpstreamConnection.Connector {
         return attempts.getLast();
     }
 
-    /// A connection that the node has closed is noticed behind what closed it, as in the event loop.
+    /// Delivers close events for connections that the node has closed. As in the event loop, they arrive only after
+    /// the closing code has returned.
     public void noticeClosed() {
         attempts().forEach(FakeUpstream::noticeClosed);
     }

@@ -17,7 +17,7 @@ final class FullSyncLoadModeTest {
 
     @ParameterizedTest(name = "copy {0} MB, used {1} of 1000 MB (1200 at most): {2}, {3}")
     @CsvSource({
-        // copy, used, nobody counts on the data, others do
+        // snapshot MB, used MB, mode if the old data may be dropped, mode if it must be kept
         "   1,   1, OVER_THE_DATA, BESIDE_THE_DATA",
         " 400, 500, OVER_THE_DATA, BESIDE_THE_DATA",
         " 500, 500, OVER_THE_DATA, IN_A_FILE_FIRST",

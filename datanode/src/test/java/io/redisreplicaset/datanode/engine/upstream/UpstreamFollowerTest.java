@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A replica of no set, as its upstream and its clients see it.
+/// Tests a standalone replica (not a member of a set) through its upstream and client connections.
 final class UpstreamFollowerTest {
     private static final String ID = "a".repeat(40);
     private static final String OTHER_ID = "b".repeat(40);
@@ -28,7 +28,7 @@ final class UpstreamFollowerTest {
         return node.upstreams.last();
     }
 
-    /// The node holds the key `k` of the history [#ID], up to offset 100.
+    /// Completes a full sync: the node holds the key `k` at replication ID [#ID], offset 100.
     private FakeUpstream synced() {
         FakeUpstream upstream = follow();
         upstream.shakesHands();
@@ -189,7 +189,7 @@ final class UpstreamFollowerTest {
         assertThat(node.info("master_sync_in_progress")).isEqualTo("0");
     }
 
-    // ------------------------------------------------------------------ the stream
+    // ------------------------------------------------------------------ replication stream
 
     @Test
     void acks_each_second_and_at_once_when_it_is_asked() {

@@ -14,7 +14,7 @@ final class UpstreamInboxTest {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// A reader that takes at most so many bytes.
+    /// Returns a reader that consumes at most `max` bytes per call.
     private UpstreamInbox.Reader taking(int max) {
         return (bytes, from, to) -> {
             int count = Math.min(max, to - from);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What becomes of a member's own data while a copy comes. Here `maxmemory` is 192 MB, and a load may take 256.
+/// Tests how a replica treats its existing data during a full sync. `maxmemory` is 192 MB, and a load may use 256 MB.
 final class UpstreamLoadsTest {
     private static final Optional<ReplicationId> ID = Optional.of(new ReplicationId("ab".repeat(20)));
 
@@ -76,7 +76,7 @@ final class UpstreamLoadsTest {
         }
     }
 
-    /// A copy of the master's data that says how much memory it needs.
+    /// Returns an RDB snapshot of the master's data whose `used-mem` aux field is `memoryBytes`.
     private byte[] copy(long memoryBytes) {
         RdbWriter writer = new RdbWriter(true, true);
         writer.begin();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a replica makes of a command of its master that fails on it.
+/// Tests how a replica handles a replicated command that fails to apply.
 final class UpstreamStreamTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final List<Long> applied = new ArrayList<>();

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/// The disk's worker without a thread: it works when a test says so, or when somebody waits for it.
+/// A `DiskWorker` without a thread: queued tasks run only on `run` or `await`.
 public final class DiskInTurns implements DiskWorker {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
-    /// It has stopped answering: whoever waits for it gives up at once.
+    /// Simulates a hung disk: no task runs, and `await` times out immediately.
     public boolean hangs;
 
     @Override
@@ -25,7 +25,7 @@ public final class DiskInTurns implements DiskWorker {
         work.run();
     }
 
-    /// Does all that was handed over.
+    /// Runs all queued tasks.
     public void run() {
         for (Runnable task = hangs ? null : tasks.poll(); task != null; task = tasks.poll()) {
             task.run();

@@ -21,28 +21,28 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A file system that knows what a power cut would leave of it, and that refuses what a test tells it to. The files are
-/// really there, for those who read them.
+/// A file system that injects I/O errors and tracks which data would survive a power loss. It also writes real files,
+/// so that other code can read them.
 public final class FaultyVolume implements Volume {
     private final Volume system = new SystemVolume(Runnable::run);
     private final Map<Path, Content> names = new HashMap<>();
     private final Map<Path, Content> syncedNames = new HashMap<>();
     private final Set<Path> unsyncedDirectories = new HashSet<>();
 
-    /// Is asked before each call, with its name.
+    /// Called with the operation's name before each operation; returning true makes it fail.
     public Predicate<String> refuses = _ -> false;
 
     public int syncs;
 
-    /// Whether a write may begin elsewhere than at the end of its file.
+    /// Whether writes other than appends are allowed.
     public boolean allowsOverwrites;
 
-    /// Bytes as characters.
+    /// The current and the fsynced content of a file, one byte per character.
     private static final class Content {
         String now = "";
         String synced = "";
 
-        /// What a failed fsync has dropped: no later one writes it, as in Linux.
+        /// Byte positions lost by a failed fsync. As on Linux, a later fsync does not write them.
         final BitSet dropped = new BitSet();
 
         String torn() {
@@ -60,7 +60,7 @@ public final class FaultyVolume implements Volume {
         }
     }
 
-    /// Takes the files that are below this folder for fsynced.
+    /// Registers the existing files under this directory as fsynced.
     public void adopt(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path path : all.filter(Files::isRegularFile).toList()) {
@@ -73,12 +73,12 @@ public final class FaultyVolume implements Volume {
         }
     }
 
-    /// Snapshots on this volume.
+    /// Returns a `SnapshotDisk` backed by this volume.
     public SnapshotDisk snapshots(DiskWorker worker, Executor owner) {
         return new SnapshotDisk(this, worker, owner, 4711);
     }
 
-    /// What may be found after a crash at this moment: each file with its content.
+    /// Returns the states that a crash could leave now, each as a map from path to content.
     public Set<Map<Path, String>> remains() {
         Set<Map<Path, String>> all = new HashSet<>();
         List<Function<Content, String>> losses =
@@ -93,7 +93,7 @@ public final class FaultyVolume implements Volume {
         return all;
     }
 
-    /// Of the names that are not fsynced all stay, or none, or any single one.
+    /// Returns the possible directory states after a crash: all, none, or any one of the unsynced entries survive.
     private List<Map<Path, Content>> keptNames() {
         Map<Path, Content> none = new HashMap<>(syncedNames);
         none.keySet().removeIf(path -> unsyncedDirectories.contains(path.getParent()));
@@ -101,7 +101,7 @@ public final class FaultyVolume implements Volume {
         Stream.concat(names.keySet().stream(), syncedNames.keySet().stream()).forEach(path -> {
             Map<Path, Content> one = new HashMap<>(syncedNames);
             one.compute(path, (_, _) -> names.get(path));
-            // A move to another folder is one step: the old name does not go without the new one.
+            // A rename across directories is atomic: if the old entry is gone, the new one exists.
             names.forEach((moved, content) -> {
                 if (content.equals(syncedNames.get(path)) && !Objects.equals(moved.getParent(), path.getParent())) {
                     one.put(moved, content);
@@ -170,7 +170,7 @@ public final class FaultyVolume implements Volume {
             this.content = content;
         }
 
-        /// A write that is refused is done by half.
+        /// An injected failure leaves the first half of the bytes written.
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {
             int half = bytes.remaining() / 2;

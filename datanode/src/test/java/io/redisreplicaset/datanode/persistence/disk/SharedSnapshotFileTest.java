@@ -54,7 +54,7 @@ final class SharedSnapshotFileTest {
         file.write(bytes, bytes.length);
     }
 
-    /// All that can be read now.
+    /// Reads all bytes that are currently available from the tail.
     private byte[] read(SnapshotTail tail) {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         ByteBuf block = tail.next();
@@ -161,7 +161,7 @@ final class SharedSnapshotFileTest {
         assertThat(quick.isConsumed()).isFalse();
         file.end();
         assertThat(quick.isConsumed()).isTrue();
-        // Its name is gone, and it can be read all the same.
+        // The temporary file is unlinked, but an open tail can still read it.
         assertThat(names(directory)).containsExactly("dump.rdb");
         assertThat(read(slow)).asString().isEqualTo("one two");
         assertThat(slow.isConsumed()).isTrue();

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Snapshots that replace one another, with each call to the file system refused, and a power cut before each call.
+/// Replaces a snapshot file repeatedly, failing each file-system call in turn and simulating a power loss before every
+/// call.
 final class SnapshotCrashTest {
     private static final String NAME = "dump.rdb";
     private static final List<String> VERSIONS = List.of("no file", "the first", "a longer second", "the third");
@@ -68,7 +69,7 @@ final class SnapshotCrashTest {
             }
         }
 
-        /// A copy from the upstream is whole under a name of its own before it becomes the node's snapshot.
+        /// Writes a full-sync snapshot completely under a temporary name, then renames it to the node's RDB file.
         void receive(int version) {
             String name = disk.temporaryName();
             BackgroundSnapshotFile.Listener listener = new BackgroundSnapshotFile.Listener() {

@@ -20,7 +20,7 @@ final class SnapshotThreadsTest {
     private final SnapshotThreads threads = new SnapshotThreads();
     private final List<String> done = new CopyOnWriteArrayList<>();
 
-    /// The last step of a walk.
+    /// Acts as the last step of a snapshot job: records `what` and reports that no work remains.
     private boolean endWith(String what) {
         done.add(what);
         return false;
@@ -45,7 +45,7 @@ final class SnapshotThreadsTest {
         assertThat(done).containsExactlyInAnyOrder("one", "two");
     }
 
-    /// The owner waits for each thread of the JVM at each garbage collection.
+    /// Each garbage collection makes the main thread wait for all JVM threads, so a low-priority thread would stall it.
     @Test
     @EnabledOnOs(OS.LINUX)
     void a_walk_has_the_priority_of_the_owner() throws IOException {

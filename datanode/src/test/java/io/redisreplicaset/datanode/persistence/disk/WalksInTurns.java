@@ -4,21 +4,21 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongConsumer;
 
-/// Walks without a thread: they go on when a test says so, or when somebody waits for them.
+/// A `SnapshotExecutor` without threads: snapshot jobs advance only when the test runs them or a caller awaits them.
 public final class WalksInTurns implements SnapshotExecutor {
     private final Queue<Job> walks = new ArrayDeque<>();
     private final LongConsumer timePasses;
 
-    /// The disk has stopped answering: no walk comes forward.
+    /// Simulates a hung disk: no snapshot job makes progress.
     public boolean hangs;
 
-    /// No thread is left for another one.
+    /// Simulates that all snapshot threads are busy, so new jobs are rejected.
     public boolean isFull;
 
     public int timesGivenWay;
     public long longestPauseNanos;
 
-    /// @param timePasses for so many nanoseconds
+    /// @param timePasses advances the test's clock by the given nanoseconds
     public WalksInTurns(LongConsumer timePasses) {
         this.timePasses = timePasses;
     }
@@ -45,19 +45,19 @@ public final class WalksInTurns implements SnapshotExecutor {
         timePasses.accept(nanos);
     }
 
-    /// Does all walks to their ends.
+    /// Runs all snapshot jobs to completion.
     public void run() {
         for (Job walk = hangs ? null : walks.poll(); walk != null; walk = walks.poll()) {
             finish(walk);
         }
     }
 
-    /// Lets the first walk write so many blocks.
+    /// Runs the first snapshot job until it has written the given number of blocks.
     public void runSome(int blocks) {
         write(walks.element(), blocks);
     }
 
-    /// Lets a walk that has not begun write so many blocks.
+    /// Starts a snapshot job and runs it until it has written the given number of blocks.
     public static void write(Job walk, int blocks) {
         for (int step = 0; step <= blocks; step++) {
             walk.step();

@@ -11,7 +11,7 @@ final class YieldBudgetTest {
     private final YieldBudget courtesy = new YieldBudget(0);
     private long nowNanos;
 
-    /// @return how often it gave way
+    /// @return how many times the simulated snapshot job yielded the CPU
     private int walk(long nanosOfOthers) {
         int given = 0;
         for (int stride = 0; stride < STRIDES; stride++) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The memory runs out while a value is read: the part that was read is freed, all of it and once.
+/// When memory runs out while a value is being loaded, the partial value must be freed completely and exactly once.
 final class CollectionBuilderTest {
     private static final int LARGE_BYTES = 1 << 20;
 
@@ -83,7 +83,7 @@ final class CollectionBuilderTest {
                 .isInstanceOf(MemoryRefusedException.class);
     }
 
-    /// Small and large elements in turn, more than the memory holds.
+    /// Adds alternating small and large elements, more than fit in memory.
     private static void fill(CollectionBuilder value, Kind kind) {
         ByteBuffer bytes = ByteBuffer.allocate(LARGE_BYTES);
         RdbString element = new RdbString();

@@ -40,7 +40,7 @@ final class Crc64Test {
         assertThat(crc.value()).isEqualTo(divided(bytes));
     }
 
-    /// The definition: polynomial 0xad93d23594c935a9, the input's and the result's bits reversed.
+    /// The bit-by-bit reference CRC: polynomial 0xad93d23594c935a9, input and output reflected.
     private static long divided(byte[] bytes) {
         long remainder = 0;
         for (byte b : bytes) {

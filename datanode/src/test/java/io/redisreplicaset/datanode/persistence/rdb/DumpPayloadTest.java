@@ -21,13 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Values in every form that a release of Redis has packed them in.
+/// Tests DUMP payloads in every encoding that a Redis release has used.
 final class DumpPayloadTest {
-    /// Damage is done to so many bytes at each end: what lies between is the content of a long string.
+    /// The number of bytes corrupted at each end of a payload. The bytes between are only the content of a long string.
     private static final int DAMAGED_BYTES = 500;
 
-    /// @param elements what redis-server made of it: of a hash fields and values, of a sorted set members and scores
-    @SuppressWarnings("ArrayRecordComponent") // compared by no one
+    /// @param elements the value as redis-server decoded it: fields and values for a hash, members and scores for a
+    ///     sorted set
+    @SuppressWarnings("ArrayRecordComponent") // payloads are never compared
     record Payload(String name, byte[] bytes, List<String> elements) {
         static Payload of(String line) {
             String[] parts = line.split("\t", -1);
@@ -68,7 +69,7 @@ final class DumpPayloadTest {
         return heard.elements;
     }
 
-    /// Writes down what it hears.
+    /// A visitor that records the decoded elements.
     private static final class Heard implements RdbVisitor, RdbVisitor.Elements {
         final List<String> elements = new ArrayList<>();
         boolean isOver;
@@ -153,7 +154,7 @@ final class DumpPayloadTest {
         assertThat(DumpPayload.isValid(ByteBuffer.wrap(payload.bytes, 0, 0))).isFalse();
     }
 
-    /// Whoever can compute a checksum can send anything.
+    /// A client can send any bytes with a valid checksum, so malformed input may throw only `RdbFormatException`.
     @ParameterizedTest
     @MethodSource("payloads")
     void ends_in_no_other_way_than_it_says(Payload payload) {

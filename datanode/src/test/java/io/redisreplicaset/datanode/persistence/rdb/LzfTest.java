@@ -82,7 +82,7 @@ final class LzfTest {
         for (int i = 0; i < RANDOM_STRINGS; i++) {
             byte[] damaged = packed.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
-            // No exception; whether the text is still whole is the checksum's business.
+            // Decompression must not throw. Detecting the corruption is left to the RDB checksum.
             unpacked(damaged, damaged.length, damaged.length);
         }
     }
@@ -101,7 +101,7 @@ final class LzfTest {
         return unpacked(lzf.compressed(), lzf.length(), lzf.length());
     }
 
-    /// What comes out of the first `length` bytes, fed in pieces.
+    /// Decompresses the first `length` bytes, fed in chunks.
     private static byte[] unpacked(byte[] packed, int length, int pieceBytes) {
         LzfDecompressor unpacking = new LzfDecompressor();
         unpacking.begin();
@@ -116,7 +116,7 @@ final class LzfTest {
         return text.toByteArray();
     }
 
-    /// Words from a small stock, with noise between them.
+    /// Generates compressible data: repeats of earlier bytes, mixed with random ones.
     private static byte[] textOf(Random random, int length) {
         byte[] text = new byte[length];
         int at = 0;

@@ -137,7 +137,7 @@ final class RdbReaderTest {
 
     @Test
     void reads_an_expiry_time_in_seconds() throws RdbFormatException {
-        // Version 3 has no checksum.
+        // RDB version 3 has no checksum.
         ReadSnapshot read = ReadSnapshot.of(bytes("5245444953 30303033 FE00 FD 00000060 00 01 6B 01 76 FF"));
         assertThat(read.found(0, "k").expireAtMillis()).isEqualTo(0x60000000L * 1000);
     }
@@ -179,7 +179,7 @@ final class RdbReaderTest {
 
     @Test
     void passes_over_what_a_module_keeps_beside_the_keys() throws RdbFormatException {
-        // Id of "ReJSON-RL" with version 3; when = 1; then one value of each kind, and their end.
+        // Module ID of "ReJSON-RL" version 3, `when` = 1, one value of each module opcode, then the EOF opcode.
         ReadSnapshot read = ReadSnapshot.of(bytes("5245444953 30303130 F7 81" + moduleId("ReJSON-RL", 3)
                 + " 02 01  01 05  02 06  03 00000000  04 0000000000000000  05 02 6162  00"
                 + " FE00 00 01 6B 01 76 FF 0000000000000000"));
@@ -213,7 +213,7 @@ final class RdbReaderTest {
 
     @Test
     void asks_for_no_memory_on_the_word_of_a_length() {
-        // A string of 2^31 - 100 bytes, and one that claims to unpack 2 bytes to 1 GiB: neither is there.
+        // The files declare data they lack: a string of 2^31 - 100 bytes, and 2 LZF bytes that expand to 1 GiB.
         assertThatThrownBy(() -> ReadSnapshot.of(bytes("5245444953 30303130 FE00 00 807FFFFF9C 6B")))
                 .isInstanceOf(RdbFormatException.class)
                 .hasMessageContaining("the end");
@@ -242,7 +242,7 @@ final class RdbReaderTest {
     void reads_a_huge_value_in_small_pieces_in_time_that_grows_with_its_length() throws RdbFormatException {
         long small = nanosToRead(1 << 20);
         long large = nanosToRead(1 << 25);
-        // 32 times the bytes. A reader that begins anew with each piece would take about 1000 times as long.
+        // The input is 32 times larger. A reader that restarted at each chunk would take about 1000 times as long.
         assertThat(large).isLessThan(Math.max(small, 2_000_000) * 200);
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Remembers what a reader found.
+/// An `RdbVisitor` that records the contents of an RDB file.
 final class ReadSnapshot implements RdbVisitor {
     /// A string with its expiry time.
     record Found(String value, long expireAtMillis) {}
@@ -22,12 +22,12 @@ final class ReadSnapshot implements RdbVisitor {
     final Map<String, Found> entries = new LinkedHashMap<>();
     final List<String> events = new ArrayList<>();
 
-    /// Reads bytes at once.
+    /// Parses an RDB file in a single chunk.
     static ReadSnapshot of(byte[] bytes) throws RdbFormatException {
         return inPieces(bytes, bytes.length);
     }
 
-    /// Reads bytes that come in pieces of one size, each in the same array, as from a socket.
+    /// Parses an RDB file in fixed-size chunks that reuse one buffer, as socket reads do.
     static ReadSnapshot inPieces(byte[] bytes, int pieceBytes) throws RdbFormatException {
         ReadSnapshot found = new ReadSnapshot();
         RdbReader reader = new RdbReader(found, true);
@@ -91,7 +91,7 @@ final class ReadSnapshot implements RdbVisitor {
         found(database, key, value.copy(), expireAtMillis);
     }
 
-    /// Elements stand in brackets, a score or a value after its element.
+    /// Records a collection as a bracketed list, with each score or hash value after its member or field.
     @Override
     public Elements elements(int database, RdbString key, Kind kind, long expireAtMillis) {
         String name = database + "/" + key.text();

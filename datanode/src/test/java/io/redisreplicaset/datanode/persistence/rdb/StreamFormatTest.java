@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Streams of redis-server 7.0.15, there and back.
+/// Round-trips streams from an RDB file written by redis-server 7.0.15.
 final class StreamFormatTest {
     private final Memory memory = CheckedMemory.reserve();
     private final Keyspace keyspace = new Keyspace(memory, new KeyHash(1, 2), new SplittableRandom(1), 1);
@@ -34,7 +34,7 @@ final class StreamFormatTest {
         memory.close();
     }
 
-    /// Takes the streams, and nothing else.
+    /// Loads streams into the keyspace and fails on any other type.
     private final class Streams implements RdbVisitor {
         @Override
         public void string(int database, RdbString key, RdbString value, long expireAtMillis) {
@@ -143,7 +143,7 @@ final class StreamFormatTest {
         assertThat(DatasetDigest.ofAll(keyspace.reader())).isEqualTo("54aa5a9c69ddf517631f227a2b62cbae4225f1ab");
     }
 
-    /// A stream with one entry, which a consumer has not acknowledged.
+    /// Builds an RDB file with a stream of the given RDB type. Its only entry is pending for a consumer.
     private byte[] ofType(int type) {
         StreamValue stream = StreamValue.create(keyspace.values());
         stream.add(new StreamId(7, 1), ascii("ab"), new int[] {0, 1, 1, 1});
@@ -173,7 +173,7 @@ final class StreamFormatTest {
         out.string(ascii("c"), 0, 1);
         out.fixed8(5678);
         if (type == 21) {
-            out.fixed8(5555); // when it last got something
+            out.fixed8(5555); // the consumer's active time
         }
         out.length(1);
         out.fixed8(Long.reverseBytes(7));

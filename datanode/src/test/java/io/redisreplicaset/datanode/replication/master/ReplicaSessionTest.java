@@ -99,7 +99,7 @@ final class ReplicaSessionTest {
         ReplicaSession session = waiting();
         session.snapshotBegan(FROM_FILE, now);
         now += TIMEOUT + 1;
-        // There is nothing for it to take: the snapshot is slow, not the replica.
+        // No timeout while there is nothing to send: then the snapshot job is slow, not the replica.
         assertThat(due(session, false)).isEqualTo(Due.NOTHING);
         assertThat(due(session, true)).isEqualTo(Due.TIMED_OUT_IN_FULL_SYNC);
     }
@@ -133,7 +133,7 @@ final class ReplicaSessionTest {
         now += 100 * TIMEOUT;
         assertThat(due(session, false)).isEqualTo(Due.NOTHING);
         assertThat(session.lagSeconds(now)).isZero();
-        // Once it has acked, it is like the others.
+        // After its first ack, a SYNC replica times out like any other.
         session.acked(1, now);
         now += TIMEOUT + 1;
         assertThat(due(session, false)).isEqualTo(Due.TIMED_OUT_ONLINE);

@@ -6,7 +6,8 @@ import io.redisreplicaset.datanode.replication.SnapshotFraming;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// One test a sentence of what the Redis documentation says about who counts for WAIT and `min-replicas-to-write`.
+/// Each test checks one statement of the Redis documentation on which replicas count for WAIT and
+/// `min-replicas-to-write`.
 final class WaitSpecTest {
     private static final long SECOND = 1_000_000_000L;
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A link whose connection attempt got no answer, when heartbeats show that the upstream is back.
+/// Tests a replication link whose connection attempt hangs although heartbeats show that the upstream is back.
 final class HalfOpenLinkTest {
     private static final long BACK_AT = TimeUnit.SECONDS.toNanos(20);
 

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/// Runs a script of events through a link and writes down what it did: the golden files under `replication/link`.
+/// Feeds a script of events to an `UpstreamLink` and records its actions, in the format of the golden files under
+/// `replication/link`.
 ///
-/// A line of a script is `> <event>`, with time as `+<millis>` before the event where it passes. Answers are
+/// A script line is `> <event>`. An optional `+<millis>` before the event advances the clock. The link's actions are
 /// indented.
 final class LinkTrace {
     static final String ID_A = "a".repeat(40);
@@ -20,7 +21,7 @@ final class LinkTrace {
 
     private static final String ADDRESS = "10.0.0.1:6379";
 
-    /// An upstream of the same set says this to whoever logs in.
+    /// The reply of an upstream in the same set to the replica's login request.
     static final String PROOF = proof();
 
     private static final long SILENCE_NANOS = 60_000_000_000L;
@@ -29,7 +30,7 @@ final class LinkTrace {
     private final List<String> trace = new ArrayList<>();
     private long nowNanos;
 
-    /// The trace of the script that the lines beginning with `>` make up; all others are left out.
+    /// Runs the events on lines starting with `>` and returns the trace. Previously recorded actions are dropped.
     static List<String> of(List<String> lines) {
         LinkTrace run = new LinkTrace();
         for (String line : lines) {
@@ -83,7 +84,7 @@ final class LinkTrace {
         return line.replace("<A>", ID_A).replace("<B>", ID_B).replace("<proof>", PROOF);
     }
 
-    /// `opened [user=u] [password=p] [address=a] [member|new-member] [from=<n>]`.
+    /// Parses `opened [user=u] [password=p] [address=a] [member|new-member] [from=<n>]`.
     private static LinkEvent opened(String rest) {
         String user = "";
         String password = "";
@@ -110,12 +111,12 @@ final class LinkTrace {
         return new LinkEvent.Opened(introduction, wanted);
     }
 
-    /// A member's login at its upstream; it draws the same nonce each time.
+    /// Starts a set member's login to its upstream. The fixed seed gives the same nonce each time.
     static LoginCall login() {
         return new InternalPassword("of-the-set", new Random(1)).call(ADDRESS);
     }
 
-    /// What an upstream of the same set answers to [#login].
+    /// Computes the reply of an upstream in the same set to [#login].
     private static String proof() {
         return new InternalPassword("of-the-set", new Random(2))
                 .challenge(InternalUser.NODE, ADDRESS, login().hello().getLast())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 final class StreamReaderTest {
-    /// Runs MULTI and EXEC as a node would, and writes down what it was told.
+    /// Tracks MULTI and EXEC as a node would, and records the commands and the bytes reported as applied.
     private static final class Recorder implements StreamReader.Applier {
         @Override
         public boolean applied(Chunks bytes) {
@@ -128,7 +128,7 @@ final class StreamReaderTest {
         node.stopsAt = "BAD";
         take(requests("SET", "BAD", "DEL"));
         assertThat(node.ran).containsExactly("SET", "BAD");
-        // It is in the data: left out, it would be run once more on the next link.
+        // SET has been applied, so it must count towards the offset, or it would run again after a reconnect.
         assertThat(node.applied.toByteArray()).isEqualTo(requests("SET"));
         assertThat(reader.pendingBytes()).isZero();
     }
@@ -177,7 +177,7 @@ final class StreamReaderTest {
         int longest = 1 + random.nextInt(400);
         for (int at = 0; at < stream.length; ) {
             int to = Math.min(stream.length, at + 1 + random.nextInt(longest));
-            // A copy each time, as the shared scratch of a real read would be overwritten.
+            // Use a new array for each chunk, because real socket reads overwrite their shared buffer.
             byte[] piece = java.util.Arrays.copyOfRange(stream, at, to);
             reader.take(piece, 0, piece.length, node);
             at = to;

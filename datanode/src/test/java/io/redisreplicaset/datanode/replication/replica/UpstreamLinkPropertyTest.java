@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
 
-/// Events in any order: whatever an upstream and a network do, the link keeps its own rules.
+/// Checks that `UpstreamLink` keeps its invariants under random sequences of upstream and network events.
 final class UpstreamLinkPropertyTest {
     private static final int EVENTS = 400;
     private static final long SILENCE_NANOS = 5_000_000_000L;
@@ -34,7 +34,7 @@ final class UpstreamLinkPropertyTest {
     private final UpstreamLink link = new UpstreamLink();
     private final List<String> history = new ArrayList<>();
 
-    /// What the edge believes of its one connection.
+    /// The state of the link's single connection, as the I/O layer would track it.
     private boolean isOpening;
 
     private boolean isOpen;
@@ -52,7 +52,7 @@ final class UpstreamLinkPropertyTest {
             now += random.nextLong(500_000_000L);
             feed(draw(random), now);
         }
-        // Left alone, a link that has somebody to follow always tries again.
+        // A link with a configured upstream must always reconnect on its own.
         if (link.state() != LinkState.NONE) {
             feed(new LinkEvent.Closed(), now);
             for (int i = 0; i < 3 && !isOpening && !hasLoad; i++) {
@@ -78,7 +78,7 @@ final class UpstreamLinkPropertyTest {
     }
 
     private String line(SplittableRandom random) {
-        // Mostly what the state waits for, so that the walk gets anywhere.
+        // Mostly send the reply that the current state expects, so that the run reaches the later states.
         if (random.nextInt(4) == 0) {
             return LINES.get(random.nextInt(LINES.size()));
         }

@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Every file under `replication/link` is a conversation: what happened, and what the link did about it, to the
-/// letter.
+/// Each golden file under `replication/link` lists events and the exact actions that `UpstreamLink` takes in response.
 ///
-/// After a change that is meant, `mvn test -Dtest=UpstreamLinkTraceTest -Dtraces.rewrite=true` writes the files
-/// anew; the difference is then what is to be reviewed.
+/// After an intended change, regenerate the files with `mvn test -Dtest=UpstreamLinkTraceTest -Dtraces.rewrite=true`
+/// and review the diff.
 final class UpstreamLinkTraceTest {
     private static final Path SOURCES = Path.of("src", "test", "resources", "replication", "link");
 
