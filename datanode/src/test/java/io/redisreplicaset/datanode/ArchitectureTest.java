@@ -20,11 +20,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/// The arrows between packages, as a build rule.
+/// Enforces the allowed dependencies between packages.
 final class ArchitectureTest {
     private static final String ROOT = "io.redisreplicaset.datanode";
 
-    /// Package -> siblings that it may import. To move an arrow, change this table and say why in the commit.
+    /// Maps each package to the sibling packages that it may import. To change a dependency, edit this table and
+    /// give the reason in the commit.
     private static final Map<String, Set<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             row("text"),
             row("failure"),
@@ -117,7 +118,7 @@ final class ArchitectureTest {
                     "text",
                     "tls")));
 
-    /// The same for the packages inside of `engine`, whose order its `package-info.java` draws.
+    /// The allowed imports between the subpackages of `engine`, whose `package-info.java` shows the layers.
     private static final Map<String, Set<String>> ENGINE_MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             row("engine"),
             row("engine.snapshot", "engine"),
@@ -179,7 +180,7 @@ final class ArchitectureTest {
                 .isEmpty();
     }
 
-    /// @param place from the name of a package to its row; empty for what the table is not about
+    /// @param place maps a package name to its key in the table, or to "" if the table does not cover the package
     private static Map<String, Set<String>> forbiddenBy(
             Map<String, Set<String>> mayImport, UnaryOperator<String> place) {
         Map<String, Set<String>> forbidden = new TreeMap<>();

@@ -14,18 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The `package-info.java` of each package is its map: it names every file with its duty, and none that is not there.
+/// Checks that each `package-info.java` lists every file of its package, and no file that does not exist.
 final class PackageTableTest {
     private static final Path SOURCES = Path.of("src/main/java");
     private static final String MAP = "package-info.java";
 
-    /// A link to a class of the same package. It counts wherever it stands.
+    /// A link to a class of the same package. It counts anywhere in the comment.
     private static final Pattern LINK = Pattern.compile("\\[([A-Z]+[a-z]\\w*)[#\\]]");
 
-    /// The name of a class that others don't see. It counts on the left side of a table.
+    /// The name of a package-private class. It counts only in the first column of a table.
     private static final Pattern PLAIN_NAME = Pattern.compile("`([A-Z]+[a-z]\\w*)`");
 
-    /// Those with a map; that each package has one is a rule of [ArchitectureTest].
+    /// The directories that have a `package-info.java`. [ArchitectureTest] checks that every package has one.
     private static List<Path> packages() throws IOException {
         try (Stream<Path> paths = Files.walk(SOURCES)) {
             return paths.filter(path -> Files.exists(path.resolve(MAP)))

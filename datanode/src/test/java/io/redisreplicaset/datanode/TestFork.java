@@ -1,6 +1,6 @@
 package io.redisreplicaset.datanode;
 
-/// Which of the test JVMs that run at the same time this one is. Each has its own ports and addresses.
+/// Identifies this JVM among the test JVMs that run in parallel. Each has its own ports and addresses.
 public final class TestFork {
     /// `config/test/run` starts no more forks than this.
     public static final int MAX_FORKS = 4;

@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Users and their rules. That they are those of Redis is told by the transcript `acl` and by `config/compat/fuzz`.
+/// Tests ACL users and rules. The `acl` transcript and `config/compat/fuzz` check that they match Redis.
 final class UsersTest {
     private static final CommandTable COMMANDS = AllCommands.table();
 

@@ -40,7 +40,7 @@ final class CommandTableTest {
 
     @Test
     void folds_letters_alone() {
-        // A control character and the letter above it differ by the same bit as a small and a capital letter.
+        // Some non-letters, such as _ and DEL, differ by the same bit as a lower-case and an upper-case letter.
         CommandTable table = new CommandTable().add(spec("a_b")).add(spec("c@d"));
 
         assertThat(table.find(Request.of("A_B"))).isNotNull();

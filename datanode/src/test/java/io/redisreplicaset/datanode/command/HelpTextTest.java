@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class HelpTextTest {
-    /// There is no cluster, and REPLICASET has a help of its own.
+    /// Commands that are skipped: there is no cluster mode, and REPLICASET has its own help.
     private static final List<String> WITHOUT = List.of("cluster", "replicaset");
 
-    /// It says so in its only line.
+    /// Unsupported subcommands. MODULE HELP says so in one line and does not list them.
     private static final List<String> REFUSED = List.of("module|load", "module|loadex", "module|unload");
 
     static Stream<CommandSpec> commandsWithHelp() {

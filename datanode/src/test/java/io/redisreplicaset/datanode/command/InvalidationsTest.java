@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Clients that keep copies of values, beside what the transcripts say.
+/// Tests client-side caching (CLIENT TRACKING) beyond what the recorded Redis transcripts cover.
 final class InvalidationsTest {
     private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
     private final ClientUnderTest reader = node.client();

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Commands that change data, on a node that can't send all of what they would reply.
+/// Tests write commands whose reply would exceed the node's reply size limit.
 final class LargeReplyTest {
     private static final int MAX_BYTES = 16 * 1024;
     private static final String TOO_LARGE = "-ERR the reply is too large to be sent";
 
-    /// Twenty of them are more than a reply may have.
+    /// Twenty of these values exceed the reply size limit.
     private static final String LARGE = "x".repeat(1000);
 
     private static final String TOO_LONG = "x".repeat(20_000);
@@ -66,7 +66,7 @@ final class LargeReplyTest {
     private final EngineUnderTest node = EngineUnderTest.withReplyBytes(MAX_BYTES);
     private final ClientUnderTest client = node.client();
 
-    /// @param before makes the key k, which gets a group g where it is a stream
+    /// @param before the command that creates key `k`; if `k` is a stream, the test adds consumer group `g`
     private record Case(String before, String request) {}
 
     private static String words(int count, IntFunction<String> each) {

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Commands on many sets: a fraction of a second where members and sets add up, and many minutes where
-/// they multiply.
+/// Tests commands over many sets. They take under a second at O(members + sets), and many minutes at O(members * sets).
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ManySetsTest {
     private static final int MEMBERS = 20_000;

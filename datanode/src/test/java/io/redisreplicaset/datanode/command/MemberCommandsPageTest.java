@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `docs/member-commands.md` has one decision for everything that a client can reach on a member. `MemberCommandsIT`
-/// sends what the page calls refused to real members.
+/// Checks that `docs/member-commands.md` classifies, once, everything that a client can use on a replica set member.
+/// `MemberCommandsIT` sends the commands listed as refused to real members.
 final class MemberCommandsPageTest {
     /// The names of the functions in `redis`, as a Lua expression.
     private static final String LUA_NAMES = """
@@ -107,7 +107,7 @@ final class MemberCommandsPageTest {
         String replies = node.ask("FUNCTION", "LOAD", library)
                 + node.ask("FCALL names 0")
                 + node.ask("EVAL", "return " + LUA_NAMES, "0");
-        // A library cannot iterate while it loads, which is the only time that it has register_function.
+        // register_function exists only while a library loads, when Lua code cannot iterate, so add it explicitly.
         return Stream.concat(matches("(redis\\.\\w+)", replies), Stream.of("redis.register_function"));
     }
 

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// What commands add to the history: the same as redis-server 7.0.15 sends to its replicas, but where we say so.
+/// Checks that commands add to the replication stream what redis-server 7.0.15 sends to its replicas, except where a
+/// test notes a difference.
 final class PropagationTest {
     private EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
     private ClientUnderTest client = node.client();
@@ -45,7 +46,7 @@ final class PropagationTest {
                 .map(section -> DynamicTest.dynamicTest(section.heading(), () -> play(section)));
     }
 
-    /// Scripts run at the end of a turn.
+    /// Scripts run at the end of an event-loop iteration.
     @TestFactory
     Stream<DynamicTest> scripts_are_told_by_what_they_change() {
         return Transcript.read("propagation-of-scripts").stream()
@@ -95,7 +96,7 @@ final class PropagationTest {
                         "SET a v PXAT " + (now + 2000));
     }
 
-    /// Redis leaves the condition in; a replica of another version, or with another clock, might judge it otherwise.
+    /// Redis propagates the condition too, but a replica with another version or clock might evaluate it differently.
     @Test
     void tells_an_expiry_that_was_decided_without_its_condition() {
         long now = node.clock.unixMillis();
@@ -133,7 +134,7 @@ final class PropagationTest {
 
     @Test
     void ends_what_belongs_to_the_history_before_a_change_of_roles() {
-        // A sentinel does this: a role, and settings, in one transaction.
+        // Sentinel changes the role and the settings in one transaction.
         assertThat(after("MULTI", "SET a 1", "SET b 1", "REPLICAOF NO ONE", "SET c 1", "EXEC"))
                 .containsExactly("MULTI", "SET a 1", "SET b 1", "EXEC", "SET c 1");
         assertThat(node.surroundings.asked).containsExactly("promote");
@@ -168,7 +169,7 @@ final class PropagationTest {
         assertThat(node.history()).containsExactly("MULTI", "DEL old", large, "EXEC", "SET next x");
     }
 
-    /// With its bytes on the wire, which are gone when it has run.
+    /// Runs a command parsed from a RESP buffer, then overwrites the buffer, which is valid only during the command.
     private void asItArrives(String line) {
         RespWriter wire = new RespWriter();
         wire.request(Request.of(line.split(" ", -1)));

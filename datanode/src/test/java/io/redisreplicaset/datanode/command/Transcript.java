@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// A file of what was said to a server, and what became of it: sections with a sentence for a heading, and in them
-/// `x> words` for what client x says (`> words` for a lone client), with the lines that follow from it.
+/// Parses a file of recorded commands and their output. Each section has a sentence as its heading. In a section, `x>
+/// words` is a command from client x (`> words` if there is one client), followed by the expected lines.
 final class Transcript {
-    /// @param turns in order
+    /// @param turns the commands and delays of the section, in order
     record Section(String heading, List<Turn> turns) {}
 
-    /// @param client its letter, `a` for a lone one; empty for a line that nobody says
-    /// @param said the words as they were written
-    /// @param followed the lines behind it
+    /// @param client the client's letter, `a` by default; empty for a line that is not a command
+    /// @param said the command as written in the file
+    /// @param followed the expected lines after the command
     record Turn(String place, String client, String said, List<String> followed) {
         byte[][] words() {
             byte[] bytes = said.getBytes(StandardCharsets.ISO_8859_1);
@@ -26,7 +26,7 @@ final class Transcript {
 
     private Transcript() {}
 
-    /// @param name of the file below `command/`
+    /// @param name the resource's name under `command/`, without `.txt`
     static List<Section> read(String name) {
         List<Section> sections = new ArrayList<>();
         List<String> lines = text(name).lines().toList();

@@ -17,17 +17,17 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Commands, and what redis-server 7.0.15 answered to them, or a later one to those that are newer: every reply is the
-/// same here, to the byte. Behind each section a replica that has followed it holds the same data.
+/// Replays commands recorded against redis-server 7.0.15 (or a later version, for newer commands) and expects
+/// byte-identical replies. After each section, a replica must hold the same data as the master.
 ///
 /// ```
-/// ## a sentence, behind which everything is fresh
-/// b> SUBSCRIBE c              client b sends words
-/// ["subscribe", "c", :1]      and is answered, as ReplyText writes it
+/// ## a heading, which starts a section on a new node
+/// b> SUBSCRIBE c              client b sends a command
+/// ["subscribe", "c", :1]      the reply, as ReplyText formats it
 /// a> PUBLISH c hi
 /// :1
-/// b< ["message", "c", "hi"]   what comes to another client meanwhile
-/// a> CLIENT KILL ID <id:b>    the id of a client
+/// b< ["message", "c", "hi"]   a message that another client receives meanwhile
+/// a> CLIENT KILL ID <id:b>    a placeholder for a client id
 /// ```
 final class TranscriptTest {
     private static final List<String> FILES = List.of(
@@ -69,7 +69,7 @@ final class TranscriptTest {
             "transactions",
             "watch");
 
-    /// What these change stays on the node, here as in Redis: keys for tests, and from when on a count is dense.
+    /// Commands that are not propagated, as in Redis: test keys, and the size at which a HyperLogLog becomes dense.
     private static final List<String> NOT_TOLD = List.of("DEBUG POPULATE", "CONFIG SET hll-sparse-max-bytes");
 
     @TestFactory
@@ -104,7 +104,7 @@ final class TranscriptTest {
         }
     }
 
-    /// Puts the id of a client in the place of `<id:b>`.
+    /// Replaces each placeholder such as `<id:b>` with that client's id.
     private static byte[][] withIds(byte[][] words, Function<String, ClientUnderTest> clients) {
         for (int i = 0; i < words.length; i++) {
             String word = new String(words[i], StandardCharsets.ISO_8859_1);
@@ -116,7 +116,7 @@ final class TranscriptTest {
         return words;
     }
 
-    /// Ids of clients are nobody's business.
+    /// Splits replies into lines and masks client ids, which are not compared.
     private static List<String> lines(String replies) {
         return replies.replaceAll("\"id\"(,|:) :\\d+", "\"id\": :N").lines().toList();
     }

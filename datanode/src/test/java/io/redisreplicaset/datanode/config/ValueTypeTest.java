@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The types of values; their errors are Redis's words behind `CONFIG SET failed (…) - `.
+/// Tests the types of configuration values. Their errors match Redis's text after `CONFIG SET failed (…) - `.
 final class ValueTypeTest {
     private static <T> void refuses(ValueType<T> type, String word, String complaint) {
         assertThatThrownBy(() -> type.parse(List.of(word)))

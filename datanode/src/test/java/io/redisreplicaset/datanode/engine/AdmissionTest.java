@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.membership.WriteVerdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which commands may run, by what the node is at this moment. The order of the refusals is Redis's.
+/// Tests which commands the node admits in each state. The checks run in the same order as in Redis.
 final class AdmissionTest {
     private static final String MISCONF =
             "-MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk."
@@ -264,7 +264,7 @@ final class AdmissionTest {
         client.client().kind(Client.Kind.REPLICA);
 
         for (String command : new String[] {"GET a", "SET a 1", "PUBLISH c m", "DBSIZE"}) {
-            // Whatever is answered there would be taken for history: the link closes, and the log says why.
+            // A reply would corrupt the replication stream, so the node closes the link and logs the error.
             client.send(command);
             assertThat(node.logged.removeLast())
                     .endsWith("disconnecting it: -ERR Replica can't interact with the keyspace");

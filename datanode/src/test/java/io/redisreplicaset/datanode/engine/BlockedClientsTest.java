@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Who is served when, of those who wait until a key holds something.
+/// Tests when, and in which order, clients that are blocked on a key are served.
 final class BlockedClientsTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest first = node.client();
@@ -91,7 +91,8 @@ final class BlockedClientsTest {
         assertThat(third.received()).isEqualTo("[\"q\", \"1\"]");
     }
 
-    /// In a transaction, where nothing waits, the commands that move an element answer no array.
+    /// A timeout always returns a null array. Only inside MULTI, where they do not block, do BLMOVE and BRPOPLPUSH
+    /// return a null string instead.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -110,7 +111,7 @@ final class BlockedClientsTest {
         assertThat(first.received()).isEqualTo("nil[]");
     }
 
-    /// A change of the key that brings nothing must not give the client more time.
+    /// A write to the key that does not unblock the client must not restart its timeout.
     @Test
     void a_wait_does_not_begin_anew_when_the_key_changes_in_vain() {
         first.send("BLPOP q 0.5");

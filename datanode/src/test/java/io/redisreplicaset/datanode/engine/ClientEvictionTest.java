@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// `maxmemory-clients`: who is closed, and for what.
+/// Tests `maxmemory-clients`: which clients are evicted, and which memory counts.
 final class ClientEvictionTest {
     private static final int MB = 1024 * 1024;
 

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// One client of an [EngineUnderTest]. Replies are told as [ReplyText] writes them.
+/// One client of an [EngineUnderTest]. Replies are returned in the format of [ReplyText].
 public final class ClientUnderTest {
     public final FakeConnection connection;
     private final EngineUnderTest node;
@@ -18,7 +18,7 @@ public final class ClientUnderTest {
         this.client = node.engine.connected(connection);
     }
 
-    /// Null where the engine has refused the connection.
+    /// The engine's client object. Throws if the engine rejected the connection.
     public Client client() {
         return Objects.requireNonNull(client);
     }
@@ -27,9 +27,9 @@ public final class ClientUnderTest {
         return client == null;
     }
 
-    /// Sends one request; behind it, all that the connection was sent.
+    /// Sends one request, and returns all unread output of the connection.
     ///
-    /// @param line words between single blanks
+    /// @param line the arguments, separated by single spaces
     public String send(String line) {
         return send(line.split(" ", -1));
     }
@@ -42,9 +42,9 @@ public final class ClientUnderTest {
         return burst(Request.of(words));
     }
 
-    /// Sends several requests at once.
+    /// Sends several requests as one pipeline.
     ///
-    /// @return their replies, one a line
+    /// @return their replies, one per line
     public String sendTogether(String... lines) {
         Request[] requests = new Request[lines.length];
         for (int i = 0; i < lines.length; i++) {
@@ -66,12 +66,12 @@ public final class ClientUnderTest {
         return received();
     }
 
-    /// What was sent to the connection since the last look, empty where nothing was.
+    /// Returns and clears the connection's unread output; empty if there is none.
     public String received() {
         return ReplyText.of(connection.takeSent());
     }
 
-    /// The same as bytes, for what must be exact.
+    /// Returns and clears the unread output as raw bytes, one character each, for exact comparisons.
     public String receivedBytes() {
         return new String(connection.takeSent(), StandardCharsets.ISO_8859_1);
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// CONFIG SET and REWRITE, beside what the transcripts say.
+/// Tests CONFIG SET and CONFIG REWRITE beyond what the recorded Redis transcripts cover.
 final class ConfigChangesTest {
     private final EngineUnderTest node = new EngineUnderTest("hz 20");
     private final List<String> reactions = new ArrayList<>();

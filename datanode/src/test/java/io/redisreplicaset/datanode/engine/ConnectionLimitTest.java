@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// `maxclients`, and the places behind it that only the set may take.
+/// Tests `maxclients`, and the extra connection slots reserved for the operator and other data nodes.
 final class ConnectionLimitTest {
     private static final String REFUSAL = "-ERR max number of clients reached";
 

@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.command.ErrorReply;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// From a request to its reply, beside what the transcripts say.
+/// Tests command dispatch, from request to reply, beyond what the recorded Redis transcripts cover.
 final class DispatcherTest {
     private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
     private final ClientUnderTest client = node.client();
@@ -59,7 +59,7 @@ final class DispatcherTest {
         assertThat(spec("incr").stats().failedCalls()).isEqualTo(1);
         assertThat(spec("incr").stats().rejectedCalls()).isEqualTo(1);
         assertThat(node.core.stats().errorReplies()).isEqualTo(3);
-        // RESETSTAT is behind what it resets.
+        // CONFIG RESETSTAT itself is counted after the reset.
         assertThat(node.core.stats().commandsProcessed).isEqualTo(3);
     }
 

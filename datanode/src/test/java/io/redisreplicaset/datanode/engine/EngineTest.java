@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.resp.Request;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
-/// Connections, parked clients, time: what goes on around single commands.
+/// Tests the engine's work around commands: connections, paused clients and timers.
 final class EngineTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/// A whole engine with every command, in memory: no socket, no file, and time that a test moves.
+/// An in-memory engine with all commands and a virtual clock. It uses no sockets or files.
 ///
-/// Its history is kept from the beginning, as if a replica were attached.
+/// The replication stream is recorded from the start, as if a replica were attached.
 public final class EngineUnderTest {
     public final VirtualClock clock = new VirtualClock();
     public final FakeSurroundings surroundings;
@@ -103,27 +103,27 @@ public final class EngineUnderTest {
         cursor = core.stream().cursorAt(1);
     }
 
-    /// One that has little heap: a reply may have so many bytes, at least 16 KiB.
+    /// Creates an engine with a small heap, which limits a reply to `max` bytes (at least 16 KiB).
     public static EngineUnderTest withReplyBytes(int max, String... configuration) {
         return new EngineUnderTest(new Random(1), false, max, configuration);
     }
 
-    /// One that keeps its data in this memory. The caller closes the memory.
+    /// Creates an engine that stores its data in `memory`. The caller closes the memory.
     public static EngineUnderTest on(Memory memory, String... configuration) {
         return new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE, configuration);
     }
 
-    /// For the benchmarks in `src/jmh`: an engine on the caller's memory, which keeps no history.
+    /// Creates an engine on the caller's memory without a replication backlog, for the benchmarks in `src/jmh`.
     public static EngineUnderTest withoutHistory(Memory memory) {
         return new EngineUnderTest(memory, new Random(1), false, Integer.MAX_VALUE).forgetHistory();
     }
 
-    /// Puts real parts in the place of some fakes.
+    /// Replaces some of the fakes with real components.
     public interface Wiring {
         Engine.Parts parts(EngineCore core, Engine.Parts fakes);
     }
 
-    /// One with real parts, which decide for themselves whether a history is kept: [#history] has none.
+    /// Creates an engine with real components. They control the replication backlog, so [#history] returns nothing.
     public static EngineUnderTest wired(long seed, Wiring wiring, String... configuration) {
         Memory memory = CheckedMemory.reserve();
         return new EngineUnderTest(memory, new Random(seed), false, Integer.MAX_VALUE, wiring, configuration)
@@ -174,7 +174,7 @@ public final class EngineUnderTest {
         return client;
     }
 
-    /// Runs a command of the history, as it would come from an upstream.
+    /// Runs a command as if it had arrived in the replication stream.
     public void fromUpstream(String... words) {
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
@@ -186,14 +186,14 @@ public final class EngineUnderTest {
         engine.runFromUpstream(upstream, Request.of(words), new RespWriter());
     }
 
-    /// One round of the event loop in which nothing arrived.
+    /// Runs one event-loop iteration without input.
     public void turn() {
         engine.endOfIteration();
         engine.outputIsSent();
         noticeClosed();
     }
 
-    /// A connection that was closed is noticed behind what closed it, as in the event loop.
+    /// Reports closed connections to the engine after the operation that closed them, as the event loop does.
     void noticeClosed() {
         for (ClientUnderTest client : List.copyOf(clients)) {
             if (client.isGone()) {
@@ -203,18 +203,18 @@ public final class EngineUnderTest {
         }
     }
 
-    /// Time passes, and the event loop has its rounds.
+    /// Advances the clock, then runs one event-loop iteration.
     public void pass(long millis) {
         clock.advanceMillis(millis);
         turn();
     }
 
-    /// What was appended to the history since the last look: a line for each command.
+    /// Returns the commands appended to the replication stream since it was last read, one line each.
     public List<String> history() {
         return RequestText.lines(historyOfWords());
     }
 
-    /// The same, each command as the words that it has.
+    /// Returns the unread commands of the replication stream, each as its arguments.
     private List<byte[][]> historyOfWords() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (ByteBuf block = cursor.next(); block != null; block = cursor.next()) {
@@ -226,10 +226,9 @@ public final class EngineUnderTest {
         return RequestText.words(bytes.toByteArray());
     }
 
-    /// A node that has followed this one's history since the last look. Nothing that is drawn at random is the same
-    /// there.
+    /// Creates a replica and applies the unread replication stream to it. The replica has a different random seed.
     ///
-    /// @throws IllegalStateException it could not do something that it was told
+    /// @throws IllegalStateException if the replica cannot apply a command
     public EngineUnderTest replica() {
         EngineUnderTest replica = new EngineUnderTest(new Random(2));
         replica.clock.advanceMillis(clock.unixMillis() - replica.clock.unixMillis());
@@ -237,7 +236,7 @@ public final class EngineUnderTest {
         return replica;
     }
 
-    /// The same for a node that is there already.
+    /// Applies the unread replication stream to an existing node.
     public void sendHistoryTo(EngineUnderTest replica) {
         replica.surroundings.isReplica = true;
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), clock.unixMillis());
@@ -251,7 +250,7 @@ public final class EngineUnderTest {
         }
     }
 
-    /// As DEBUG DIGEST says.
+    /// The digest of the data set, as DEBUG DIGEST returns it.
     public String digest() {
         return DatasetDigest.ofAll(core.keyspace().reader());
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `maxmemory`: what is refused, and which keys go.
+/// Tests `maxmemory`: which commands are rejected, and which keys are evicted.
 final class EvictionTest {
     private static final String OOM = "-OOM command not allowed when used memory > 'maxmemory'.";
 
@@ -221,7 +221,7 @@ final class EvictionTest {
         fitBudgetToMaxmemory();
         Memory memory = node.core.keyspace().memory();
         fill(0, 4_000);
-        // What a snapshot is granted while there is little data, which then grow.
+        // A copy-on-write budget granted while the data set is small. The data set then grows.
         memory.beginSnapshot(8 << 20);
 
         for (int i = 0; i < 12_000; i++) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Who deletes a key whose time is over, and who only hides it.
+/// Tests when a node deletes an expired key, and when it only hides it.
 final class ExpiryTest {
     private static final int MANY = 2000;
 
@@ -104,7 +104,7 @@ final class ExpiryTest {
     @Test
     void a_sweep_ends_in_time_and_goes_on_at_the_next_turn() {
         manyExpiring(100);
-        // Each look at the clock takes a tenth of what a sweep may take.
+        // Each clock read uses 1/10 of the time budget of an active expiry cycle.
         node.clock.nanosALook(100_000);
         node.clock.advanceMillis(101);
 

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// A connection that collects what is sent.
+/// A connection that records its output.
 public final class FakeConnection implements Connection {
     private final String remoteAddress;
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
@@ -17,13 +17,13 @@ public final class FakeConnection implements Connection {
     public boolean asksForMaster;
     public int resumed;
 
-    /// The state with which a switchover has carried the client away; empty until then.
+    /// The client state that a switchover handed off to the new master; empty until then.
     public byte[] carriedState = {};
 
-    /// What the other side has not taken, and what has arrived of a request that is not whole.
+    /// The output bytes that the peer has not read yet.
     public long pendingBytes;
 
-    /// As a connection on an io-thread does when it is closed.
+    /// Whether the output buffer stays allocated after `close()`, as it does for a while on an I/O thread.
     public boolean freesLater;
 
     public int inputBytes;
@@ -32,7 +32,7 @@ public final class FakeConnection implements Connection {
         this.remoteAddress = remoteAddress;
     }
 
-    /// What was sent since the last look.
+    /// Returns and clears the output sent since the last call.
     public byte[] takeSent() {
         byte[] bytes = sent.toByteArray();
         sent.reset();

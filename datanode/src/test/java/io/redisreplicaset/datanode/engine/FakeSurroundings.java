@@ -18,15 +18,16 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/// What an engine is surrounded by: fields say what it meets there, and `asked` what it has asked for.
+/// Fakes of the engine's dependencies. Tests set their state through the fields, and read the engine's calls from a
+/// list.
 public final class FakeSurroundings {
-    /// Of the set that the node is a member of, where it is one.
+    /// The replica set's internal password, used if the node is a member.
     static final InternalPassword PASSWORD = new InternalPassword("between-nodes", new Random(1));
 
     private final EngineCore core;
     public final List<String> asked = new ArrayList<>();
 
-    /// Keys that were given away to other servers.
+    /// The MIGRATE transfers that the engine has started.
     public final List<KeyMigration> transfers = new ArrayList<>();
 
     public boolean isReplica;
@@ -37,21 +38,21 @@ public final class FakeSurroundings {
     public boolean knowsUpstream;
     public int replicasWithEverything;
 
-    /// Those replicas have no more than this of the history.
+    /// The highest replication offset that the fake replicas have acknowledged.
     long ackedOffset = Long.MAX_VALUE;
 
-    /// How often somebody has asked how many replicas have an offset.
+    /// The number of calls to `replicasAt`.
     int replicasCounted;
 
     public long partWantsTurnWithinNanos = Long.MAX_VALUE;
 
-    /// What the set says of writes, and of reads.
+    /// The replica set's decision on writes: execute, hold or reject.
     public WriteVerdict verdict = new WriteVerdict.Execute();
     public boolean readsAreParked;
     public List<String> fileLines = new ArrayList<>();
     public boolean fileIsBroken;
 
-    /// What REPLICASET does; the node belongs to no set unless a test says otherwise.
+    /// The handler of REPLICASET. By default it replies that the node belongs to no set.
     public Consumer<Invocation> replicaset = _ -> {
         throw new ErrorReply("ERR This node belongs to no set");
     };

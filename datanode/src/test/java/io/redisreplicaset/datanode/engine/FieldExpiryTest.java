@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Fields of hashes that expire: who deletes them, when, and what others hear of it.
+/// Tests hash field expiry: which node deletes a field, when, and what replicas and subscribers receive.
 final class FieldExpiryTest {
     private static final int MANY = 1_000;
 
@@ -119,7 +119,7 @@ final class FieldExpiryTest {
         assertThat(node.history()).containsExactly("DEL many");
     }
 
-    /// Fields that are over and not yet deleted are living ones to a replica.
+    /// When a replica applies the replication stream, it treats expired fields that are not yet deleted as live.
     @Test
     void what_is_put_in_the_place_of_a_field_that_is_over_is_told_as_it_is() {
         many("many");

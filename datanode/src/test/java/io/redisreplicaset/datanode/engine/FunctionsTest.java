@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Functions among other clients and other nodes. What a single call is answered is in the transcripts.
+/// Tests how Redis functions interact with other clients and nodes. The recorded transcripts cover single calls.
 final class FunctionsTest {
     private final EngineUnderTest node = new EngineUnderTest("save \"\"", "busy-reply-threshold 100");
     private final ClientUnderTest client = node.client();
     private final ClientUnderTest other = node.client();
     private final List<String> meanwhile = new ArrayList<>();
 
-    /// Lets a client say something once, in the middle of a script that takes long.
+    /// Makes a second client send these commands once, during a long-running script.
     private void meanwhile(String... lines) {
         node.clock.nanosALook(1_000_000);
         boolean[] isOver = {false};
@@ -90,7 +90,7 @@ final class FunctionsTest {
         assertThat(call("EVAL", "return 1", "0")).isEmpty();
     }
 
-    /// It was queued as a reader: nothing has asked whether it may write now.
+    /// The FCALL was queued as read-only, so it never passed the checks for writes.
     @Test
     void a_function_that_has_learnt_to_write_since_it_was_queued_does_not_run() {
         load("'no-writes'", "return 1");

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The heap is small, and every object that a hot command makes brings the next collection nearer.
+/// Limits the heap allocation of hot commands. The heap is small, so allocation makes garbage collection frequent.
 final class GarbageTest {
     private static final int RUNS = 20_000;
 
@@ -41,8 +41,8 @@ final class GarbageTest {
         assertThat(allocatedBy(request) / RUNS).isLessThan(16);
     }
 
-    /// A command of another type makes objects through which it sees the value. Each bound is a quarter above what was
-    /// measured. Two commands take turns where one alone would change nothing the second time.
+    /// Commands on non-string types allocate views of the value. Each limit is 25% above the measured allocation.
+    /// Two commands alternate if repeating one would be a no-op.
     @ParameterizedTest
     @CsvSource({
         "260, LPUSH list element; RPOP list",

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
-/// Options, ids and names that are made to cost time or heap when they are read as text.
+/// Tests options, ids and names crafted to consume CPU time or heap when they are decoded as text.
 final class HostileWordsTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
 
-    /// Unicode's rules, which take seconds for a few thousand sigmas, show in that they make a `k` of the Kelvin sign.
+    /// Unicode case folding takes seconds for a few thousand sigmas. The test detects it with the Kelvin sign,
+    /// which Unicode folds to `k`.
     @Test
     void only_letters_of_ascii_have_another_case() {
         String kelvin = Character.toString(0x212A);

@@ -42,7 +42,7 @@ final class InfoReportTest {
         assertThat(withoutUse(info("default"))).isEqualTo(withoutUse(info()));
     }
 
-    /// A report without how much memory and processor time the process has used: another figure at each look.
+    /// Strips the memory and CPU usage from INFO output, because they differ on every call.
     private static String withoutUse(String report) {
         return report.replaceAll("(?m)^((?:used_(?:memory|cpu)|rss_overhead|mem_fragmentation)\\w*):.*$", "$1");
     }

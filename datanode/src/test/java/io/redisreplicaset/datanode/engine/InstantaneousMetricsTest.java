@@ -37,7 +37,7 @@ final class InstantaneousMetricsTest {
         stats.commandsProcessed = 0;
         for (int i = 0; i < 100; i++) {
             rates.sample(i * 100L * MILLI);
-            // Fast at first, then ten a tenth of a second.
+            // 1,000 commands per 100 ms at first, then 10.
             stats.commandsProcessed += i < 50 ? 1000 : 10;
         }
 

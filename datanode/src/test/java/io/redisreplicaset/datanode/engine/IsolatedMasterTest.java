@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What clients get from a master of three voters that has no majority: not yet, or no longer.
+/// Tests the replies of a master that cannot yet, or can no longer, reach a majority of its three voters.
 final class IsolatedMasterTest {
     private static final String ONE = "1".repeat(40);
     private static final String TWO = "2".repeat(40);
@@ -61,7 +61,7 @@ final class IsolatedMasterTest {
         majorityAnswers(node);
 
         assertThat(writer.received()).isEqualTo("+OK");
-        // In Quorum the script has waited for that first commit, and its own write needs the next.
+        // In Quorum mode the script ran only after the first commit, so its own write needs a second one.
         majorityAnswers(node);
         assertThat(script.received()).isEqualTo(":1");
     }

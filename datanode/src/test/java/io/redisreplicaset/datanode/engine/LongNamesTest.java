@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Names of keys and fields are copied to the heap where the node deletes them, and must not pile up there.
+/// The node copies key and field names to the heap when it deletes them. Long names must not exhaust the heap.
 final class LongNamesTest {
     private static final String LONGEST = "x".repeat(64 * 1024);
 

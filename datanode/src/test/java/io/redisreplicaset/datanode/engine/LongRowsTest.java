@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// A row passes the heap whole, so no setting lets it grow without end.
+/// A listpack or stream node is copied to the heap whole, so its size is capped regardless of the settings.
 final class LongRowsTest {
     private static final String VALUE = "x".repeat(400_000);
 
@@ -27,7 +27,7 @@ final class LongRowsTest {
             client.send("XADD", "x", "*", "field", VALUE);
         }
 
-        // It takes whole rows only.
+        // Approximate trimming removes only whole stream nodes.
         assertThat(client.send("XTRIM x MAXLEN ~ 1 LIMIT 0")).isEqualTo(":2");
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/// Short requests that would gather more than the heap holds, on the master or on its replicas.
+/// Tests short requests whose results or propagated commands would exhaust the heap of the master or its replicas.
 final class ManyEffectsTest {
     private static final int HEAP_BYTES = 1 << 20;
     private static final String LONG = "x".repeat(1000);

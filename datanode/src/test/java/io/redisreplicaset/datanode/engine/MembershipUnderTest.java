@@ -5,7 +5,7 @@ import io.redisreplicaset.datanode.membership.ReplicaHello;
 import io.redisreplicaset.datanode.membership.ReplicaSide;
 import java.util.Optional;
 
-/// A membership that answers as if there were none; a test overrides what it is about.
+/// A membership stub that behaves like a standalone node. A test overrides the methods it needs.
 public class MembershipUnderTest implements SetMembership {
     @Override
     public boolean isMember() {

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `maxmemory` is looked at between requests. A short one that makes much of little would get its pod killed.
+/// Tests the memory ceiling for running commands. `maxmemory` is checked only between requests, so a short request that
+/// allocates a lot could otherwise get the pod OOM-killed.
 final class MemoryCeilingTest {
     private static final long MB = 1 << 20;
 

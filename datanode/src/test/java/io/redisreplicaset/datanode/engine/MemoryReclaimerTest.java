@@ -86,7 +86,7 @@ final class MemoryReclaimerTest {
         assertThat(node.core.keyspace().isCompacting()).isTrue();
     }
 
-    /// A few spans, three quarters of whose keys have gone.
+    /// Fragments a few allocator spans by filling them with keys and deleting 3/4 of those.
     private static void makeHoles(EngineUnderTest node, String prefix) {
         ClientUnderTest client = node.client();
         for (int i = 0; i < 400; i++) {

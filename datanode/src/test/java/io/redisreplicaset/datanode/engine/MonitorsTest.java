@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/// What MONITOR shows, in Redis's form.
+/// Tests that the output of MONITOR matches Redis's format.
 final class MonitorsTest {
     private static final String TIME = "+1700000000.000000 ";
 
@@ -57,7 +57,7 @@ final class MonitorsTest {
             new byte[0]
         });
 
-        // The one that was refused is not shown.
+        // The first SET was rejected, so MONITOR does not show it.
         assertThat(monitor.received())
                 .isEqualTo(TIME + "[0 10.0.0.1:40001] \"SET\" \"a\\\"\\\\\\n\\r\\t\\a\\b\\x00\\xff~\" \"\"");
     }

@@ -12,7 +12,7 @@ final class OutputBufferBudgetTest {
     private final ClientUnderTest client = node.client();
     private final ClientUnderTest other = node.client();
 
-    /// Clients may take 12 MiB.
+    /// These limits give clients an output buffer budget of 12 MiB.
     OutputBufferBudgetTest() {
         node.core.memoryUse().bufferLimits(new BufferLimits(48 * MB, 32 * MB));
     }

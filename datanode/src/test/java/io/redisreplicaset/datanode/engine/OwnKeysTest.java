@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Keys with an expiry time that a writable replica's own clients have written: no master will ever delete them.
+/// Tests keys with a TTL that clients wrote directly to a writable replica. The master never deletes them.
 final class OwnKeysTest {
     private final EngineUnderTest node = new EngineUnderTest("replica-read-only no");
     private final ClientUnderTest client = node.client();
@@ -155,7 +155,7 @@ final class OwnKeysTest {
         assertThat(client.send("SCARD theirs")).isEqualTo(":1");
     }
 
-    /// The file has the command as it came, and its replay hides no key.
+    /// The AOF records the command unchanged, and expired keys are visible during AOF replay.
     @Test
     void with_an_append_only_file_a_write_deletes_the_key_that_it_passes_over() {
         node.core.aofBuffer().on(true);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What a request pushes to its own client, where the replies have left no room for that.
+/// Tests push messages that a request triggers for its own client when the reply buffer is already full.
 final class OwnPushesTest {
     private static final int MAX_BYTES = 16 * 1024;
     private static final String KEY = "k".repeat(1000);

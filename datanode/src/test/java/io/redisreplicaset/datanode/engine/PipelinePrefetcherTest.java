@@ -35,7 +35,7 @@ final class PipelinePrefetcherTest {
         assertThat(look(first)).isEqualTo(requests.length());
     }
 
-    /// The pieces that are fetched last for requests about three lists, in a database of so many keys.
+    /// Returns the allocations prefetched last for LLEN on three lists, in a database with `keys` other keys.
     private int[] fetchedAmong(int keys) {
         client.send("DEBUG POPULATE " + keys);
         CheckedMemory memory = (CheckedMemory) node.core.keyspace().memory();

@@ -48,7 +48,7 @@ final class ReplicationLineageTest {
         lineage.keep();
         assertThat(lineage.history().id()).isNotEqualTo(before);
         ReplicationId present = lineage.history().id();
-        // The next one joins it.
+        // A second replica does not change the replication id.
         lineage.keep();
         assertThat(lineage.history().id()).isEqualTo(present);
         assertThat(lineage.request()).isEqualTo(new PsyncRequest.Continue(present, 1));
@@ -112,7 +112,7 @@ final class ReplicationLineageTest {
     @Test
     void a_replica_that_changes_its_upstream_stays_in_the_database_of_the_history() {
         lineage.replacedBy(THEIRS, 1000, 3);
-        // Its link was closed, and another one is opened: it has written nothing in between.
+        // The replica switches to another upstream link without writing in between.
         lineage.demoted();
         assertThat(lineage.upstreamDatabase()).isEqualTo(3);
     }
@@ -147,7 +147,7 @@ final class ReplicationLineageTest {
         long before = lineage.offset();
         lineage.streamIsJoined();
         write(5);
-        // DEL alone is shorter than SELECT and DEL.
+        // Only the first write after the replica attached includes a SELECT, so the next one is shorter.
         long joined = lineage.offset();
         write(5);
         assertThat(lineage.offset() - joined).isLessThan(joined - before);

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Replies as one can read them in a test: `+OK`, `-ERR no`, `:1`, `"bytes"`, `[array]`, `{map}`, `~[set]`, `>[push]`,
-/// `nil` for `$-1`, `nil[]` for `*-1`, `null` for `_`; one a line.
+/// Formats RESP replies for assertions, one per line: `+OK`, `-ERR no`, `:1`, `"bytes"`, `[array]`, `{map}`, `~[set]`,
+/// `>[push]`, `nil` for `$-1`, `nil[]` for `*-1`, `null` for `_`.
 ///
-/// Written apart from the parsers of the product, and tells apart what they need not.
+/// It is independent of the production parsers, and distinguishes types that they need not.
 public final class ReplyText {
     private final String wire;
     private int at;

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Requests as one can read them in a test: a line for each, with single blanks between its words.
+/// Converts between RESP requests and text: one line per request, with single spaces between arguments.
 public final class RequestText {
     private RequestText() {}
 
-    /// The bytes of these requests on the wire, a character for each.
+    /// Encodes the requests as RESP, one character per byte.
     public static String wire(String... lines) {
         StringBuilder wire = new StringBuilder();
         for (String line : lines) {
@@ -25,7 +25,7 @@ public final class RequestText {
         return wire.toString();
     }
 
-    /// An empty line on the wire, which is a sign of life, is an empty line here.
+    /// Decodes RESP requests. A keepalive newline becomes an empty line.
     public static List<String> lines(byte[] wire) {
         return lines(words(wire));
     }

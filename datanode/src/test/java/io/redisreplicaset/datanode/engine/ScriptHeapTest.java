@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// When garbage is collected for a script, which stops everybody.
+/// Tests when a script's allocation triggers a garbage collection, which pauses all clients.
 final class ScriptHeapTest {
     private static final long SECOND = 1_000_000_000;
 

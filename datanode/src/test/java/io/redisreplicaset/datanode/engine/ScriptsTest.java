@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Scripts among other clients: when they run, what is refused to them, and how they are ended.
+/// Tests how scripts interact with other clients: when they run, what they may not do, and how they are killed.
 final class ScriptsTest {
     private static final String BUSY =
             "-BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.";
@@ -27,7 +27,7 @@ final class ScriptsTest {
         return atOnce + client.received();
     }
 
-    /// Lets a client say something once, in the middle of a script that takes long.
+    /// Makes a second client send these commands once, during a long-running script.
     private void meanwhile(String... lines) {
         node.clock.nanosALook(1_000_000);
         boolean[] isOver = {false};
@@ -177,7 +177,7 @@ final class ScriptsTest {
         client.sendTogether("SET a 1", "EVAL return(redis.call('INCR','a')) 0", "INCR a", "EVAL return(2) 0", "GET a");
         node.turn();
 
-        // The rest of the burst is sent again by the connection, which is not there in this test.
+        // A real connection would resubmit the rest of the pipeline. The fake one does not.
         assertThat(client.received()).isEqualTo(":2");
     }
 
@@ -345,7 +345,7 @@ final class ScriptsTest {
                 .isEqualTo("-ERR xread command is not allowed with BLOCK option from scripts");
     }
 
-    /// What a script does with them must be the same on each replica.
+    /// The order of set members must be deterministic, so that a script has the same result on each replica.
     @Test
     void members_of_a_set_come_in_an_order() {
         assertThat(client.send("SADD set b a c aa z")).isEqualTo(":5");
@@ -406,6 +406,6 @@ final class ScriptsTest {
     @ParameterizedTest
     @ValueSource(strings = {"error('é')", "error({err='E é'})", "return 1 'é'", "loadstring('error()','é')()"})
     void an_error_reaches_the_client_in_the_bytes_of_the_script(String source) {
-        assertThat(eval(source)).startsWith("-").contains("\u00c3\u00a9"); // its two bytes
+        assertThat(eval(source)).startsWith("-").contains("\u00c3\u00a9"); // é in UTF-8
     }
 }

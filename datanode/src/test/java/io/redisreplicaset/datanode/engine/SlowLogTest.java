@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// SLOWLOG: which commands it keeps, and what of them.
+/// Tests which commands SLOWLOG records, and what each entry contains.
 final class SlowLogTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Each node walks a set in an order of its own, which must not show in what is stored.
+/// The iteration order of a set differs between nodes, and must not affect a stored result.
 final class StoredOrderTest {
     @Test
     void members_of_equal_weight_are_stored_in_the_same_order_on_a_replica() {

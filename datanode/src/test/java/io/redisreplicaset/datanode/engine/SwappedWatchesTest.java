@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Transactions that watch a key of a database which trades places with another one, or is emptied. A key whose time is
-/// over is as good as none.
+/// Tests WATCH with SWAPDB, FLUSHDB and FLUSHALL. An expired key counts as missing.
 final class SwappedWatchesTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
     private final ClientUnderTest other = node.client();
 
-    /// A key whose time is over, and which nobody has met since.
+    /// Creates a key that has expired but is not deleted yet.
     private void expired(int database) {
         other.send("SELECT " + database);
         other.send("SET k v PX 1");

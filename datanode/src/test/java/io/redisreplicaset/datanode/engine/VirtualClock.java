@@ -1,11 +1,11 @@
 package io.redisreplicaset.datanode.engine;
 
-/// Time that passes only when a test says so.
+/// A clock that advances only under the test's control.
 public final class VirtualClock implements Clock {
     private long unixMillis = 1_700_000_000_000L;
     private long nanos = 5_000_000_000L;
 
-    /// What passes on the monotonic clock whenever somebody looks at it: the work in between takes that long.
+    /// The nanoseconds by which each read advances the monotonic clock, to simulate work between reads.
     private long nanosALook;
 
     @Override
@@ -24,7 +24,7 @@ public final class VirtualClock implements Clock {
         nanos += millis * 1_000_000;
     }
 
-    /// The wall clock alone is set anew.
+    /// Shifts only the wall clock, not the monotonic clock.
     public void jumpMillis(long millis) {
         unixMillis += millis;
     }

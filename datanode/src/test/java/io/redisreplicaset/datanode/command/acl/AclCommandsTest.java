@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// ACL, beside what the transcripts say: who loses a connection, and where users are kept.
+/// Tests ACL beyond the recorded Redis transcripts: which clients are disconnected, and where users are stored.
 final class AclCommandsTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest admin = node.client();

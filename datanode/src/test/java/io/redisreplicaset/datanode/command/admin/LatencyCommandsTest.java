@@ -8,7 +8,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// LATENCY, beside what the transcripts say.
+/// Tests LATENCY beyond what the recorded Redis transcripts cover.
 final class LatencyCommandsTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();

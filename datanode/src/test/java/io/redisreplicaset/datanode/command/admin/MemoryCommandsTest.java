@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.Test;
 
-/// MEMORY STATS and its relatives.
+/// Tests MEMORY STATS and related commands.
 final class MemoryCommandsTest {
     private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
     private final ClientUnderTest client = node.client();

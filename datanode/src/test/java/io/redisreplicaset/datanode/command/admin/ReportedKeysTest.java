@@ -21,10 +21,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// ACL rules rest on the keys that a [CommandSpec] finds in a request, so a command must touch no others.
+/// ACL checks rely on the keys that a [CommandSpec] finds in a request, so a command must access no other key.
 ///
-/// Requests are drawn from the manual's grammar of each command, with options repeated and out of order, and with the
-/// command's own keywords as names. Every word of a request is a key whose time is over: any lookup deletes it.
+/// Requests are generated from each command's documented grammar, with options repeated and out of order, and with the
+/// command's own keywords as names. Every argument also exists as an expired key, so any lookup deletes it.
 final class ReportedKeysTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
@@ -53,7 +53,7 @@ final class ReportedKeysTest {
         assertThat(touchedNothing).as("no good request was drawn for").isEmpty();
     }
 
-    /// Without scripts: each command that they call is checked by itself.
+    /// Excludes scripts, because each command that a script calls is checked separately.
     private List<CommandSpec> commandsWithKeys() {
         return node.commands().all().stream()
                 .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().values().stream()))
@@ -69,7 +69,7 @@ final class ReportedKeysTest {
             }
         }
         node.clock.advanceMillis(2);
-        // Nothing blocks in a transaction.
+        // Inside MULTI, blocking commands return immediately.
         client.send("MULTI");
         client.send(words);
         client.send("EXEC");

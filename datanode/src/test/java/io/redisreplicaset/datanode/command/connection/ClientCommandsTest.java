@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.engine.ClientUnderTest;
 import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.api.Test;
 
-/// CLIENT, beside what the transcripts say.
+/// Tests CLIENT beyond what the recorded Redis transcripts cover.
 final class ClientCommandsTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();

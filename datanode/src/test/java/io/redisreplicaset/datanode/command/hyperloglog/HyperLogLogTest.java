@@ -42,7 +42,7 @@ final class HyperLogLogTest {
             HyperLogLog dense = empty();
             dense.makeDense();
             byte[] wanted = new byte[HyperLogLog.REGISTERS];
-            // Neighbours are hit again and again, so that runs are split and joined.
+            // A small range updates adjacent registers repeatedly, which splits and merges sparse runs.
             int range = seed % 2 == 0 ? 40 : HyperLogLog.REGISTERS;
             for (int i = 0; i < 500; i++) {
                 int register =

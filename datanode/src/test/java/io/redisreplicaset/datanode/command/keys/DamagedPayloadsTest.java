@@ -16,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Whoever may call RESTORE can compute a checksum. So a damaged payload is either refused, or it is a value like any
-/// other. The memory of the node under test notices each access outside of a piece.
+/// Fuzzes RESTORE. Any client can compute a valid checksum, so a corrupt payload must either be rejected or yield a
+/// valid value. The test node's allocator detects every access outside an allocation.
 ///
-/// `-Dseed=N -Drounds=N` draw other damage, and more.
+/// `-Dseed=N` selects other mutations, and `-Drounds=N` sets their number.
 final class DamagedPayloadsTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int ROUNDS = Integer.getInteger("rounds", 200);
@@ -27,10 +27,10 @@ final class DamagedPayloadsTest {
     private static final int FOOTER_BYTES = 10;
     private static final String REFUSED = "-ERR Bad data format";
 
-    /// Bytes that begin or end something in one of the formats.
+    /// Bytes that are a header or a terminator in one of the encodings.
     private static final byte[] MARKS = HexFormat.of().parseHex("000102033f407f8081c0c3dfe0f0f1f4feff");
 
-    /// Commands that are drawn for a key, by its type.
+    /// The commands to pick from at random, by the key's type.
     private static final Map<String, String> COMMANDS = Map.of(
             "+string",
             "GET k;APPEND k x;INCR k;SETRANGE k 9 x;BITCOUNT k;PFCOUNT k;PFADD k x y;PFMERGE other k",
@@ -90,8 +90,8 @@ final class DamagedPayloadsTest {
         attackWith(dump());
     }
 
-    /// Listpacks of a list, a hash, a sorted set and a hash with times; an intset; ziplists of a hash, a sorted set and
-    /// a list; a zipmap; scores as text.
+    /// The payloads are listpacks of a list, a hash, a sorted set and a hash with field TTLs; an intset; ziplists
+    /// of a hash, a sorted set and a list; a zipmap; and a sorted set with scores as text.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -110,7 +110,7 @@ final class DamagedPayloadsTest {
         attackWith(HexFormat.of().parseHex(valueInHex));
     }
 
-    /// A replica gets the payload as it came, and a redis-server believes these numbers.
+    /// Replicas receive the payload unchanged, and redis-server trusts these lengths and counts.
     @ParameterizedTest
     @CsvSource({
         "bytes of a listpack, 100c%s00000002008161020101ff, 0c, 0d",
@@ -136,7 +136,7 @@ final class DamagedPayloadsTest {
         assertThat(restore("k", damaged)).as(what).isEqualTo(REFUSED);
     }
 
-    /// With the lower id, XTRIM MINID 2 would take the entry 5-1 for an old one.
+    /// If the deleted entry had the lower id, XTRIM MINID 2 would wrongly trim entry 5-1.
     @ParameterizedTest
     @CsvSource({"number of entries, ff020901, ff030901", "id of a deleted entry, 03010801, 03010001"})
     void refuses_a_stream_that_contradicts_itself(String what, String right, String wrong) {
@@ -207,11 +207,11 @@ final class DamagedPayloadsTest {
         return value;
     }
 
-    /// @param story gets each command, for the report of a failure
+    /// @param story collects each command for the failure message
     private void useKey(StringBuilder story) {
         String type = client.send("TYPE k");
         if (type.equals("+none")) {
-            return; // the time of every field was over
+            return; // every hash field had expired
         }
         String all = Objects.requireNonNull(COMMANDS.get(type)) + ";COPY k other REPLACE;MEMORY USAGE k";
         String[] commands = all.split(";", -1);
@@ -226,14 +226,14 @@ final class DamagedPayloadsTest {
         }
     }
 
-    /// A value that the node writes and then refuses would keep it from starting, and its replicas from syncing.
+    /// A value that the node can save but not load would prevent its restart and the full sync of its replicas.
     private void assertCanBeSavedAndLoaded() {
         assertThat(restore("other", dump())).isEqualTo("+OK");
         assertThat(client.send("DEBUG DIGEST-VALUE other")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
     }
 
     private long bytesAfterFlush() {
-        client.send("SET other v"); // a database that is empty already would keep its indexes
+        client.send("SET other v"); // FLUSHALL would keep the indexes of an empty database
         client.send("FLUSHALL SYNC");
         node.turn();
         node.history();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// DUMP and RESTORE of one node. What passes between it and redis-server stands in the transcripts.
+/// Tests DUMP and RESTORE on one node. The recorded transcripts cover compatibility with redis-server.
 final class DumpCommandsTest {
     private final EngineUnderTest node = new EngineUnderTest("enable-debug-command yes");
     private final ClientUnderTest client = node.client();
@@ -56,7 +56,7 @@ final class DumpCommandsTest {
         assertThat(client.send("OBJECT ENCODING copy")).isEqualTo(client.send("OBJECT ENCODING k"));
     }
 
-    /// A long value is written and read in pieces.
+    /// A large value is written and read in chunks.
     @ParameterizedTest
     @ValueSource(strings = {"RPUSH k ", "SADD k ", "HSET k ", "ZADD k "})
     void restores_long_values(String command) {
@@ -76,7 +76,7 @@ final class DumpCommandsTest {
         assertThat(client.send("DEBUG DIGEST-VALUE copy")).isEqualTo(client.send("DEBUG DIGEST-VALUE k"));
     }
 
-    /// A member twice, no element, a member without its score, bytes that end too early, an unknown type.
+    /// The payloads have a duplicate member, no elements, a member without a score, truncated data, or an unknown type.
     @ParameterizedTest
     @ValueSource(strings = {"020201610161", "0200", "0400", "050101", "0301016100", "0c00", "6300", "00c3"})
     void keeps_nothing_of_what_is_no_value(String valueInHex) {
@@ -92,7 +92,7 @@ final class DumpCommandsTest {
         assertThat(node.core.keyspace().memory().usedBytes()).isEqualTo(before);
     }
 
-    /// As redis-server 7.0.15 does.
+    /// RESTORE is propagated with an absolute expiry time, as in redis-server 7.0.15.
     @Test
     void tells_replicas_the_moment_of_an_end() {
         client.send("SET k v");
@@ -115,7 +115,7 @@ final class DumpCommandsTest {
 
     @Test
     void refuses_a_few_bytes_that_unpack_to_a_larger_element_than_a_client_may_send() {
-        // A list of one packed element: an x, and 8,000 times a copy of 264 more.
+        // A list with one LZF-compressed element: an x, then 8,000 back-references of 264 bytes each.
         String lengths = "80%08x80%08x".formatted(2 + 3 * 8000, 1 + 264 * 8000);
         String list = "0101c3" + lengths + "0078" + "e0ff00".repeat(8000);
         byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(list));

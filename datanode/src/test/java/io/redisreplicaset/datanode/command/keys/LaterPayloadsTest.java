@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Payloads of servers later than Redis 7.0, in their streams and their append-only files.
+/// Tests DUMP payloads of servers newer than Redis 7.0, as found in their replication streams and AOFs.
 final class LaterPayloadsTest {
     private static final int VALKEY_9 = 80;
     private static final String SET_IN_A_LISTPACK = "140d0d0000000200816102816202ff";

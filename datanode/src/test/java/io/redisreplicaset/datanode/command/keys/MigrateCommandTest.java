@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// MIGRATE as far as this node has to do with it: the test answers for the other server.
+/// Tests the source side of MIGRATE. The test supplies the target server's replies.
 final class MigrateCommandTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
@@ -26,7 +26,7 @@ final class MigrateCommandTest {
         return new String(transfer().request(key), StandardCharsets.ISO_8859_1);
     }
 
-    /// Lets the other server take all that was not answered for.
+    /// Makes the target accept all outstanding keys, and returns the reply to MIGRATE.
     private String taken() {
         while (!transfer().isOver()) {
             transfer().answered(null);

@@ -3,7 +3,7 @@ package io.redisreplicaset.datanode.command.keys;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// Version and checksum as DUMP puts them behind a value, computed bit by bit and apart from the product.
+/// Appends the DUMP footer (version and checksum). The checksum is computed bit by bit, without production code.
 final class PayloadFooter {
     private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
     private static final short VERSION = 10;

@@ -34,7 +34,7 @@ final class ScanCommandsTest {
         return keys;
     }
 
-    /// All keys that a whole walk meets, and how many calls it took.
+    /// Returns the keys of a full SCAN iteration, which must finish within `maxCalls` calls.
     private Set<String> scan(String options, int maxCalls) {
         Set<String> met = new TreeSet<>();
         String cursor = "0";

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// LREM of more elements than it finds at once, beside a list of Java.
+/// Compares LREM with a Java list when it removes more elements than it finds in one batch.
 final class ListSearchTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 256, 257, 600, 5000, -256, -257, -600, -5000})

@@ -7,7 +7,7 @@ import io.redisreplicaset.datanode.engine.EngineUnderTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Ranges by member of a set whose scores differ: which members are meant is open, but replicas take the same.
+/// A lexicographic range is unspecified when scores differ, but master and replicas must select the same members.
 final class SortedSetRangesTest {
     @ParameterizedTest
     @ValueSource(

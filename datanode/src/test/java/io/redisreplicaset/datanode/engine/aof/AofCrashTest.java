@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// One life of an append-only file, with a crash before each call to the file system, and with each call refused.
-/// `-Daof.all=true` tries every crash after every refusal.
+/// Runs an AOF through its life cycle, with a crash before each file system call and with each call failing in turn.
+/// `-Daof.all=true` combines every failure with every crash.
 final class AofCrashTest {
     @TempDir
     Path root = Path.of("");
@@ -31,7 +31,7 @@ final class AofCrashTest {
 
     private record Found(long count, long offset, boolean isVouchedFor) {}
 
-    /// Counts up through a first start, rewrites and a full sync.
+    /// Increments counters across a first start, AOF rewrites and a full sync.
     private final class Life {
         final Path directory = Files.createTempDirectory(root, "life");
         final AofNode node = new AofNode(directory, true);
@@ -106,7 +106,8 @@ final class AofCrashTest {
         }
     }
 
-    /// Temporary files lose their content: no start reads it, and so fewer folders differ.
+    /// Makes the paths relative and empties temporary files. Startup never reads those, so fewer distinct directory
+    /// states need a restart.
     private static Map<Path, String> within(Path directory, Map<Path, String> files) {
         Map<Path, String> relative = new HashMap<>();
         files.forEach((path, text) ->
@@ -182,12 +183,12 @@ final class AofCrashTest {
         System.out.println(known.size() + " different folders");
     }
 
-    // ------------------------------------------------------------------ what a start does to the files
+    // ------------------------------------------------------------------ file changes during startup
 
-    /// All that a crash may leave of a start on these files: before each call and at the end, also where any one call
-    /// is refused.
+    /// Returns every directory state that a crash can leave during startup on these files: before each file system
+    /// call and at the end, also when any one call fails.
     ///
-    /// @param telltale a call without which the start has not done what the test is about
+    /// @param telltale a file system call that must occur, to prove that startup took the path under test
     private Set<Map<Path, String>> remainsOfStart(Map<Path, String> files, String telltale, String... configuration)
             throws IOException {
         Set<Map<Path, String>> remains = new HashSet<>();
@@ -220,7 +221,7 @@ final class AofCrashTest {
         return calls;
     }
 
-    /// The files of a member that has counted to two, and is gone.
+    /// Returns the files of a member that has incremented its counters twice and exited.
     private Map<Path, String> countedToTwo() throws IOException {
         Path directory = Files.createTempDirectory(root, "life");
         AofNode node = AofNode.member(directory);

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.Stream;
 
-/// An engine with an append-only file in a folder. The disk's thread and the owner's take turns, so nothing depends on
-/// time.
+/// An engine with an AOF in a directory. The test runs the tasks of the disk thread and the main thread alternately, so
+/// nothing depends on timing.
 final class AofNode implements AofHistory, ProcessExit {
     static final String MARKER = "set-1 3 " + "voter,".repeat(40) + " 2 1";
 
@@ -51,7 +51,7 @@ final class AofNode implements AofHistory, ProcessExit {
     RdbMetadata loaded = RdbMetadata.NONE;
     long storedOffset = -1;
 
-    /// @param isMember keeps a history, and vouches for it
+    /// @param isMember whether the AOF records the replication offset and guarantees to hold all acknowledged writes
     AofNode(Path directory, boolean isMember, String... configuration) {
         this.directory = directory;
         this.isMember = isMember;
@@ -105,7 +105,7 @@ final class AofNode implements AofHistory, ProcessExit {
         return this;
     }
 
-    /// One round of the loop, and what the other threads do behind it.
+    /// Runs one event-loop iteration, then the pending work of the snapshot and disk threads.
     void turn() {
         for (Runnable task = ownerTasks.poll(); task != null; task = ownerTasks.poll()) {
             task.run();
@@ -116,7 +116,7 @@ final class AofNode implements AofHistory, ProcessExit {
         worker.run();
     }
 
-    /// Enough turns for a rewrite.
+    /// Runs enough event-loop iterations to finish an AOF rewrite.
     void settle() {
         for (int i = 0; i < 12; i++) {
             turn();
@@ -129,7 +129,7 @@ final class AofNode implements AofHistory, ProcessExit {
         settle();
     }
 
-    /// The reply, when the disk has done what it can.
+    /// Sends a command, runs the pending disk work, and returns the reply.
     String ask(String line) {
         String atOnce = client.send(line);
         settle();
@@ -155,7 +155,7 @@ final class AofNode implements AofHistory, ProcessExit {
                 + node.core.stream().offset();
     }
 
-    /// Gives back what the process would by its end.
+    /// Releases the resources that a process exit would release.
     void end() {
         file.writer.directory().close();
         node.core.keyspace().memory().close();

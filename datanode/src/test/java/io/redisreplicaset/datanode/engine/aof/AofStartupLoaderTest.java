@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a node makes of the folder that it finds.
+/// Tests how a node loads the AOF directory that it finds at startup.
 final class AofStartupLoaderTest {
     @TempDir
     Path directory = Path.of("");
@@ -250,7 +250,7 @@ final class AofStartupLoaderTest {
 
     @Test
     void a_command_that_was_passed_over_leaves_no_place_in_the_history() {
-        AofNode first = AofNode.member(directory); // it seals, and its engine does not know that it is a member
+        AofNode first = AofNode.member(directory); // writes commit records, but its engine acts as standalone
         first.ask("EVAL redis.set_repl(redis.REPL_NONE);redis.call('set','quiet','1') 0");
         first.ask("RENAME quiet a");
 
@@ -260,7 +260,7 @@ final class AofStartupLoaderTest {
         assertThat(again.loaded.position()).isEmpty();
     }
 
-    /// A node goes on in its history from the file, and its replicas then keep what they have.
+    /// A restarted node resumes replication from its AOF and its replicas keep their data, so the two must match.
     @Test
     void the_file_has_what_a_script_gave_to_the_replicas() {
         AofNode.alone(directory).ask("EVAL redis.set_repl(redis.REPL_REPLICA);redis.call('set','a','1') 0");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Ends of the append-only file that look like damage and are none, and the reverse.
+/// Tests that a torn last write in the AOF is not mistaken for corruption, and the reverse.
 final class AofTornEndTest {
     private static final int SECTOR = 512;
     private static final String LONG = "x".repeat(3 * SECTOR);
@@ -23,7 +23,7 @@ final class AofTornEndTest {
         return directory.resolve("appendonlydir/appendonly.aof.1.incr.aof");
     }
 
-    /// @return the file behind that write
+    /// @return the content of the incremental AOF file after the write
     private byte[] write(AofNode node, String... commands) throws IOException {
         node.client.sendTogether(commands);
         node.pass(2);
@@ -46,7 +46,7 @@ final class AofTornEndTest {
         again.end();
     }
 
-    /// The sector in which `from` lies has nothing from there on.
+    /// Returns a copy that is zeroed from `from` to the end of that sector.
     private static byte[] blank(byte[] whole, int from) {
         byte[] bytes = whole.clone();
         Arrays.fill(bytes, from, Math.min(bytes.length, nextSector(from)), (byte) 0);

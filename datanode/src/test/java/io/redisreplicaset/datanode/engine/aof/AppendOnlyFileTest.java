@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is written when, and who waits for it.
+/// Tests when the AOF is written and fsynced, and which clients wait for that.
 final class AppendOnlyFileTest {
     private static final String REFUSED = "-MISCONF Errors writing to the AOF file: ";
 

@@ -9,7 +9,7 @@ import io.redisreplicaset.datanode.membership.Upstream;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Replication without links: `done` is what the membership had it do.
+/// A replication fake without connections. `done` records the calls from the membership code.
 final class FakeReplication implements MemberReplication {
     private static final int MARKER_BYTES = 100;
 

@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// An operator must read the status of every release that a set may still run. So each release's status is recorded,
-/// and the operator's `RecordedStatusTest` reads all of them.
+/// The operator must parse the status of every release that a set may still run. Each release's REPLICASET STATUS reply
+/// is therefore recorded, and the operator's `RecordedStatusTest` parses all of them.
 final class MemberStatusTest {
-    /// The release that is being made. Once it is out, its recording stays as it is: begin the next one with a copy.
+    /// The release in development. A published release's recording must not change: copy it for the next release.
     private static final String RELEASE = "0.3";
 
     @Test
@@ -42,7 +42,7 @@ final class MemberStatusTest {
                 .isEqualTo(recorded());
     }
 
-    /// As on the wire, but for the carriage returns.
+    /// Returns the status reply as RESP, without carriage returns.
     private static String status(EngineCore core) {
         RespWriter reply = new RespWriter();
         FakeReplication replication = new FakeReplication();

@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/// A member of the set `set-1` that has just begun on a new disk, with an engine around it. Its disk works when a test
-/// says so.
+/// A member of `set-1` and its engine, just started on an empty disk. Disk tasks run only when the test runs them.
 final class MemberUnderTest {
     private static final long SECOND = 1_000_000_000L;
 
@@ -26,17 +25,17 @@ final class MemberUnderTest {
     final List<NodeMeta> written = new ArrayList<>();
     final ReplicaSetMember member;
 
-    /// Why the disk takes no `node.meta`; empty where it does.
+    /// The error with which writes of `node.meta` fail; empty if they succeed.
     String refusal = "";
 
-    /// Why the last save failed; empty where it did not.
+    /// The error of the last RDB save; empty if it succeeded.
     String troubleOfSaves = "";
 
     MemberUnderTest() {
         this(true);
     }
 
-    /// One that has not loaded its data yet.
+    /// Creates a member that has not loaded its data yet.
     static MemberUnderTest loading() {
         return new MemberUnderTest(false);
     }
@@ -66,14 +65,14 @@ final class MemberUnderTest {
         written.add(meta);
     }
 
-    /// A client that may steer the node.
+    /// Connects a client that is authenticated as the internal user, so it may send REPLICASET commands.
     ClientUnderTest coordinator() {
         ClientUnderTest client = engine.client();
         client.send("AUTH replicaset between-nodes");
         return client;
     }
 
-    /// One round of the event loop.
+    /// Runs one event-loop iteration.
     void turn() {
         member.endOfIteration(engine.clock.nanos());
         engine.turn();

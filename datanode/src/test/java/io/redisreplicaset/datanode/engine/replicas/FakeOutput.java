@@ -5,13 +5,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// A connection to a replica that takes bytes, or does not.
+/// A fake replica connection that records its output and can simulate a full send buffer.
 final class FakeOutput implements ReplicaOutput {
     private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
     boolean isFull;
     boolean delaysSmallPackets;
 
-    /// What it took since the last look.
+    /// Returns and clears the bytes written since the last call.
     byte[] take() {
         byte[] bytes = taken.toByteArray();
         taken.reset();

@@ -71,7 +71,7 @@ final class ReplicaSnapshotsTest {
         return ((FakeOutput) replica.output()).take();
     }
 
-    /// Turns of the loop, while the disk and the second thread do their work.
+    /// Runs event-loop iterations, and the work of the disk and snapshot threads.
     private void turns(int count) {
         for (int i = 0; i < count; i++) {
             snapshots.serve(node.clock.nanos());
@@ -90,7 +90,7 @@ final class ReplicaSnapshotsTest {
         return other.digest();
     }
 
-    /// What the replica would hold after loading what it was sent.
+    /// Returns the digest of the data that a replica would load from these full sync bytes.
     private static String digestOf(byte[] sent) {
         String line = lineOf(sent);
         byte[] rest = Arrays.copyOfRange(sent, line.length() + 2, sent.length);
@@ -192,7 +192,7 @@ final class ReplicaSnapshotsTest {
         turns(2);
         assertThat(((FakeConnection) replica.client().connection()).isClosed).isTrue();
         assertThat(node.logged.toString()).contains("Full sync aborted: writes outpaced the snapshot");
-        // It comes back, and waits until there is hope.
+        // The replica reconnects, and its full sync waits for the retry delay.
         ReplicaPeer again = replica(true);
         turns(2);
         assertThat(again.transfer()).isNull();

@@ -43,7 +43,7 @@ final class BackPressureTest {
         link.atUpstream().connection.pendingBytes = isStalled ? 1 : 0;
     }
 
-    /// Writes for one step while these links work, and returns how far the stream has grown.
+    /// Writes for one time step, delivering bytes only on these links. Returns the growth of the replication offset.
     private long step(Link... working) {
         long before = master.offset();
         for (int i = 0; i < WRITES_PER_STEP && !writer.client().isBlocked(); i++) {
@@ -147,7 +147,7 @@ final class BackPressureTest {
         toThird.ofReplica().closes();
         third.pass(1100);
         toThird = links.open(third, master);
-        // The login, the introduction and PSYNC.
+        // Three round trips: AUTH, REPLCONF and PSYNC.
         for (int i = 0; i < 3; i++) {
             toThird.carryRequests();
         }

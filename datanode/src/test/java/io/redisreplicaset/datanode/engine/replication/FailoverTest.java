@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// FAILOVER between nodes of no set: first the master's side, then the target's.
+/// Tests FAILOVER between standalone nodes: first the master's side, then the target's.
 final class FailoverTest {
     private static final String OTHER_ID = "a".repeat(40);
 
@@ -32,7 +32,7 @@ final class FailoverTest {
         assertThat(writer.send("SET k held")).isEmpty();
     }
 
-    /// A write is held meanwhile.
+    /// Runs FAILOVER up to PSYNC FAILOVER, with one client write paused.
     ///
     /// @return the connection to the target, which was asked to take over
     private FakeUpstream handOver() {
@@ -133,7 +133,7 @@ final class FailoverTest {
         assertIsMasterAgain();
     }
 
-    /// The target may have taken over: to give up would make two masters.
+    /// The target may already be master, so aborting automatically could leave two masters.
     @Test
     void a_lost_answer_is_asked_for_again_and_writes_stay_held_until_somebody_aborts() {
         FakeUpstream target = handOver();

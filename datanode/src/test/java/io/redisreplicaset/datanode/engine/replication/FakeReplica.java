@@ -7,19 +7,19 @@ import io.redisreplicaset.datanode.engine.RequestText;
 import io.redisreplicaset.datanode.server.WiredNode;
 import java.util.List;
 
-/// A replica of a [WiredNode] that a test plays. It comes from 10.0.0.1.
+/// A test-controlled replica of a [WiredNode]. It connects from 10.0.0.1.
 public final class FakeReplica {
     public final ClientUnderTest client;
     private final WiredNode upstream;
 
-    /// One that has introduced itself, and asked for nothing yet.
+    /// Creates a replica that has sent REPLCONF, but not yet PSYNC.
     FakeReplica(WiredNode upstream, int port) {
         this.upstream = upstream;
         this.client = upstream.client();
         client.send("REPLCONF listening-port " + port + " capa eof capa psync2");
     }
 
-    /// One that has taken a copy, and acked it.
+    /// Creates a replica that has completed a full sync and acknowledged it.
     public static FakeReplica online(WiredNode upstream, int port) {
         FakeReplica replica = new FakeReplica(upstream, port);
         assertThat(replica.asks("PSYNC ? -1")).startsWith("+FULLRESYNC ");
@@ -27,7 +27,7 @@ public final class FakeReplica {
         return replica;
     }
 
-    /// @return the answer and all that has followed it, a character for each byte
+    /// @return the reply and all output after it, one character per byte
     String asks(String request) {
         String line = client.send(request);
         upstream.settle();
@@ -39,13 +39,13 @@ public final class FakeReplica {
         upstream.settle();
     }
 
-    /// Reads the stream to its end, and says so.
+    /// Reads the replication stream to its end, and sends REPLCONF ACK.
     void acksAll() {
         stream();
         says("REPLCONF ACK " + upstream.offset());
     }
 
-    /// The commands of the stream since the last look.
+    /// Returns the commands received in the replication stream since the last read.
     public List<String> stream() {
         upstream.settle();
         return RequestText.lines(client.connection.takeSent());

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Replication between members of a set, whose bytes the test carries from one to the other.
+/// Tests replication between members of a set. The test delivers the bytes between them.
 final class MembersReplicationTest {
     private final WiredNode master;
     private final WiredNode second;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A node of no set, as its replicas see it, and as it changes sides.
+/// Tests how a standalone node serves its replicas and changes its role.
 final class ReplicationTest {
     private static final String UPSTREAM_ID = "a".repeat(40);
 
@@ -163,7 +163,7 @@ final class ReplicationTest {
         assertThat(List.of(first.received(), second.received())).containsOnly(":1");
     }
 
-    // ------------------------------------------------------------------ time
+    // ------------------------------------------------------------------ timeouts and pings
 
     @Test
     void a_replica_that_stops_acking_first_counts_no_more_for_writes_and_then_is_let_go() {
@@ -213,7 +213,7 @@ final class ReplicationTest {
         assertThat(psync(id, held + 1)).startsWith("+FULLRESYNC ");
     }
 
-    // ------------------------------------------------------------------ sides
+    // ------------------------------------------------------------------ role changes
 
     @Test
     void a_master_that_becomes_a_replica_ends_waits_refuses_writes_and_offers_its_history() {

@@ -15,7 +15,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotDisk;
 import io.redisreplicaset.datanode.replication.replica.LinkEvent;
 import org.junit.jupiter.api.Test;
 
-/// What replication does when the set steers it.
+/// Tests replication under the control of the replica set's failover protocol.
 final class SetReplicationTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ReplicationLineage lineage = new ReplicationLineage(node.core);
@@ -58,7 +58,8 @@ final class SetReplicationTest {
         assertThat(replication.link().failure()).isEqualTo("could not apply 'hset' of its master");
     }
 
-    /// No stream ever flows to it again that could show that it is well, and a roll-out waits for that.
+    /// A master receives no replication stream that could clear the apply error, and a rolling update waits for it
+    /// to clear.
     @Test
     void a_master_has_nothing_that_it_could_not_apply() {
         fails("could not apply 'hset' of its master");

@@ -32,7 +32,7 @@ final class UncommittedMessagesTest {
         master.promote(1, second.status("nodeId"), third.status("nodeId"));
     }
 
-    /// Returns the link of `second`. While only that link is carried, nothing is committed.
+    /// Attaches both replicas to the master and returns the link of `second`. That link alone cannot commit a write.
     private Link star() {
         Link link = links.follow(second, master, 1);
         links.follow(third, master, 1);
@@ -296,7 +296,7 @@ final class UncommittedMessagesTest {
     void a_master_that_lacks_the_write_refuses_its_carried_message() {
         byte[] state = carriedWithHeldMessage();
         third.promote(2);
-        // Its own stream now passes the offset of the message, and another epoch begins behind that.
+        // The new master's offset now passes that of the message, and another epoch begins after it.
         third.ask("SET other " + "x".repeat(500));
         third.promote(3);
 

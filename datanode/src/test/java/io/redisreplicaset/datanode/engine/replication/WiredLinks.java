@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Replication links between members of a set, whose bytes move only when the test carries them.
+/// Replication links between members of a set. Bytes move only when the test delivers them.
 final class WiredLinks {
     /// The local address of every fake connection: a login is bound to it.
     static final String ADDRESS = "10.0.0.9 6379";
@@ -20,7 +20,7 @@ final class WiredLinks {
 
     /// @param rewrite changes the replica's requests on their way
     record Link(FakeUpstream ofReplica, WiredNode upstream, ClientUnderTest atUpstream, UnaryOperator<String> rewrite) {
-        /// The replica's requests go up, then the upstream's bytes go down.
+        /// Delivers the replica's requests to the upstream, then the upstream's output to the replica.
         void carry() {
             if (ofReplica.isOver() || atUpstream.isGone()) {
                 return;
@@ -76,7 +76,7 @@ final class WiredLinks {
         carry(links.toArray(Link[]::new));
     }
 
-    /// Carries these links until they are idle. The others stand still.
+    /// Delivers bytes on these links until they are idle. Other links make no progress.
     static void carry(Link... some) {
         for (int i = 0; i < EXCHANGES_TO_REST; i++) {
             List.of(some).forEach(Link::carry);

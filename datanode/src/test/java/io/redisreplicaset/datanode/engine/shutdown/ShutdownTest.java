@@ -245,7 +245,7 @@ final class ShutdownTest {
         assertThat(node.logged).contains("Error trying to save the DB. Exit anyway.");
     }
 
-    /// Else its set would go on looking for somebody to relieve it, and never choose it again.
+    /// Otherwise the coordinator would keep looking for a successor, and never choose this node as master again.
     @Test
     void a_member_that_stays_after_all_says_so() {
         member.isMember = true;
@@ -277,7 +277,7 @@ final class ShutdownTest {
         assertThat(shutdown.isShuttingDown()).isFalse();
     }
 
-    /// While it waits for its own replicas a copy from its master begins to take the place of the data.
+    /// While the shutdown waits for the node's own replicas, a full sync from its master starts replacing the data.
     @Test
     void a_copy_that_begins_while_a_shutdown_waits_is_not_saved_by_half() throws IOException {
         member.isMember = true;
@@ -316,7 +316,7 @@ final class ShutdownTest {
         member.isMaster = true;
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
         turn();
-        // Its clients still write: the successor is brought level by a switchover.
+        // Writes are not paused yet: the switchover lets the successor catch up.
         assertThat(done).containsExactly("ask for relief");
         member.isMaster = false;
         turn();

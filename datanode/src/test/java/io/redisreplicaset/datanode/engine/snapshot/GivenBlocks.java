@@ -4,7 +4,7 @@ import io.redisreplicaset.datanode.persistence.disk.SnapshotBlocks;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The first bytes of a snapshot, all there, in blocks of one size.
+/// Supplies the first `length` bytes of an in-memory snapshot in fixed-size blocks.
 final class GivenBlocks implements SnapshotBlocks {
     private final byte[] bytes;
     private final int length;

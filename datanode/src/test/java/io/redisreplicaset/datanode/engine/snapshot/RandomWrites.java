@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// A client that sends commands of every kind that writes, drawn at random. A new command needs a pattern here.
+/// A client that sends random write commands of every kind. Add a pattern here for each new write command.
 public final class RandomWrites {
-    /// In a pattern, `@list` is one of the keys for lists, and `$word` is drawn by [#word]. What stands behind `...` is
-    /// repeated: mostly once, sometimes so often that a value outgrows its packed form.
+    /// In a pattern, `@list` is one of the list keys, and [#word] replaces `$word` with a random value. The part
+    /// after `...` usually appears once, but is sometimes repeated until the value outgrows its listpack or intset.
     private static final List<String> USUAL = patterns("""
             SET @string $value; SET @string $value PX $millis; SETNX @string $value; SETEX @string $count $value
             PSETEX @string $millis $value; GETSET @string $value; GETDEL @string; GETEX @string PX $millis
@@ -54,7 +54,7 @@ public final class RandomWrites {
             EXPIREAT $any 4000000000; PEXPIREAT $any 4000000000000; EVAL redis.call('incr',KEYS[1]) 1 @number
             """);
 
-    /// Each of these takes much away: drawn as often as the others, they would let nothing grow.
+    /// Destructive commands. If they were chosen as often as the others, no value would grow large.
     private static final List<String> RARE = patterns("""
             DEL $any; UNLINK $any; EXPIRE $any $count; RENAME $any @other; RENAMENX $any $member
             SWAPDB $database $database; XGROUP DESTROY @stream @group; PFDEBUG TODENSE @hll
@@ -97,7 +97,7 @@ public final class RandomWrites {
         long before = node.core.stream().offset();
         String reply = client.send("EXEC");
         if (reply.isEmpty()) {
-            node.turn(); // a script runs at the end of its turn
+            node.turn(); // scripts run at the end of an event-loop iteration
             reply = client.received();
         }
         assertThat(reply).as("the reply to %s", words[0]).startsWith("[");
@@ -130,7 +130,7 @@ public final class RandomWrites {
         };
     }
 
-    /// The bulk string that a command answers, a character for each byte; empty for a null.
+    /// Returns the command's bulk string reply, one character per byte; empty for a null reply.
     private String payload(String... words) {
         node.engine.beginBurst(client.client());
         node.engine.run(client.client(), Request.of(words));

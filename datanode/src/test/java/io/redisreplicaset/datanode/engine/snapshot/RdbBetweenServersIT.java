@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
 
-/// Snapshots go to a real redis-server and come from one, and both call the data the same.
+/// Exchanges RDB files with a real redis-server in both directions, and compares DEBUG DIGEST.
 final class RdbBetweenServersIT {
     private static final int RANDOM_KEYS = 3000;
 
@@ -151,7 +151,7 @@ final class RdbBetweenServersIT {
         return (random.nextInt(50) == 0 ? text.repeat(100) : text).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// Numbers of every size, noise, text that packs well, nothing, and now and then something long.
+    /// Returns an integer of any size, random bytes, compressible text, an empty value or, rarely, a large one.
     private static byte[] value(RandomGenerator random) {
         return switch (random.nextInt(5)) {
             case 0 -> Long.toString(random.nextLong() >> random.nextInt(64)).getBytes(StandardCharsets.US_ASCII);

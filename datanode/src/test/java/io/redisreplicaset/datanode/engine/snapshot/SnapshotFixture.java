@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/// The engine's core with a clock that a test moves, and the snapshots on top of it.
+/// An engine core with a fake clock, and helpers to write and load snapshots.
 public final class SnapshotFixture {
     public final FakeClock clock = new FakeClock();
     public final List<String> logged = new ArrayList<>();
@@ -31,7 +31,7 @@ public final class SnapshotFixture {
     public final EngineCore core;
     public final SnapshotLoads loads;
 
-    /// What walks use for their pauses, and who does them.
+    /// Runs snapshot jobs under the test's control. Their pauses advance the fake clock.
     public final WalksInTurns walks = new WalksInTurns(clock::advanceNanos);
 
     public SnapshotFixture() {
@@ -54,7 +54,7 @@ public final class SnapshotFixture {
         core.keyspace().endCommand();
     }
 
-    /// One of the things that clients do to the data.
+    /// Applies one random change to the keyspace, as a client might.
     void change(RandomGenerator random) {
         Database database = core.keyspace().database(random.nextInt(3));
         byte[] key = bytes("key" + random.nextInt(4000));
@@ -99,19 +99,19 @@ public final class SnapshotFixture {
         return DatasetDigest.ofAll(core.keyspace().reader());
     }
 
-    /// A snapshot of this instant.
+    /// Returns an RDB snapshot of the current data.
     public byte[] snapshot(RdbMetadataSource facts) {
         Collected target = new Collected();
         WalksInTurns.finish(walk(facts, core.keyspace().reader(), target));
         return target.bytes();
     }
 
-    /// A walk that has not begun.
+    /// Creates a snapshot job without starting it.
     SnapshotJob walk(RdbMetadataSource facts, KeyspaceReader keyspace, SnapshotTarget target) {
         return new SnapshotJob(keyspace, SnapshotScheduler.writer(core, facts), target, walks, () -> {});
     }
 
-    /// Loads a snapshot into the data, which must be empty.
+    /// Loads a snapshot into the keyspace, which must be empty.
     public SnapshotLoad load(byte[] snapshot, boolean dropsExpired) {
         SnapshotLoad load = loads.load(
                 new SnapshotLoad.Mode(false, dropsExpired, false, snapshot.length),
@@ -120,7 +120,7 @@ public final class SnapshotFixture {
         return loaded(load);
     }
 
-    /// Gives a load its turns until it is over.
+    /// Runs slices of the load until it ends.
     static SnapshotLoad loaded(SnapshotLoad load) {
         while (load.runSlice() == SnapshotLoad.State.LOADING) {
             assertThat(load.wantsTurnWithinNanos(0))
@@ -138,7 +138,7 @@ public final class SnapshotFixture {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /// Time that passes only when it is told to, and a little whenever somebody looks.
+    /// A clock that advances only on request, and by 1 microsecond on each monotonic read.
     public static final class FakeClock implements Clock {
         private static final long NANOS_A_LOOK = 1000;
 
@@ -164,7 +164,7 @@ public final class SnapshotFixture {
         }
     }
 
-    /// A target that keeps everything.
+    /// A snapshot target that records all bytes and calls.
     static class Collected implements SnapshotTarget {
         private final ByteArrayOutputStream content = new ByteArrayOutputStream();
         final List<String> calls = new ArrayList<>();

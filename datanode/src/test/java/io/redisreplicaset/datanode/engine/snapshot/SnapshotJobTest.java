@@ -233,7 +233,7 @@ final class SnapshotJobTest {
         long before = node.clock.nanos();
         WalksInTurns.finish(walk);
         assertThat(node.clock.nanos() - before).isBetween(6_000_000_000L, 6_100_000_000L);
-        // Short naps: it has to notice when that is taken back, and when it is cancelled.
+        // The job sleeps in short intervals, so that it notices when the delay is removed or the job is cancelled.
         assertThat(node.walks.longestPauseNanos).isEqualTo(10_000_000);
         assertThat(walk.progress()).isGreaterThan(600);
     }

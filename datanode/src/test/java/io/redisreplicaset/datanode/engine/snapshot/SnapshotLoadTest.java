@@ -193,7 +193,7 @@ final class SnapshotLoadTest {
 
     @Test
     void makes_no_room_for_keys_on_the_word_of_a_snapshot() {
-        // It says that it has 2^62 keys.
+        // The RESIZEDB hint of this RDB file declares 2^62 keys.
         byte[] boast = HexBytes.of("5245444953 30303130 FE00 FB 814000000000000000 00 FF 0000000000000000");
         assertThat(load(new Mode(true, true, false, boast.length), boast).state())
                 .isEqualTo(State.LOADED);
@@ -211,7 +211,7 @@ final class SnapshotLoadTest {
         assertThat(load(IN_PLACE, master.snapshot(RdbMetadataSource.NONE)).keysLoaded())
                 .isEqualTo(2);
 
-        // In a table for ten thousand, RANDOMKEY and eviction would draw for long until they met the one key.
+        // In a hash table sized for 10,000 keys, RANDOMKEY and eviction would need many samples to find the one key.
         assertThat(node.core.keyspace().memory().usedBytes() - before).isLessThan(2_000);
         assertThat(node.get(4, "b")).isEqualTo("3");
     }
@@ -241,7 +241,7 @@ final class SnapshotLoadTest {
         data.expireAt(Objects.requireNonNull(data.find(SnapshotFixture.bytes(key))), unixMillis);
     }
 
-    /// Bytes written as hex with blanks.
+    /// Parses hex digits, ignoring spaces.
     private static final class HexBytes {
         static byte[] of(String hex) {
             return java.util.HexFormat.of().parseHex(hex.replace(" ", ""));

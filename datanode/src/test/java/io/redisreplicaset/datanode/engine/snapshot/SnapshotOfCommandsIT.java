@@ -22,14 +22,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A second thread writes snapshots while commands of every kind run. Each snapshot must be, byte for byte, what the
-/// owner wrote at its instant: a digest would miss expiry times, consumer groups and functions.
+/// Writes snapshots on a second thread while commands of every kind run. Each must be byte-identical to one that the
+/// main thread wrote at the same point in time: a digest would miss TTLs, consumer groups and functions.
 final class SnapshotOfCommandsIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int MAX_TURNS_BESIDE = 20;
     private static final int COMMANDS_A_TURN = 25;
 
-    /// To load a snapshot and take both digests costs far more than to write it.
+    /// Only every nth snapshot is loaded, because loading it and computing both digests costs far more than writing it.
     private static final int LOADED_EVERY = 25;
 
     @Test
@@ -48,7 +48,7 @@ final class SnapshotOfCommandsIT {
         }
     }
 
-    /// References are unsigned. The lower half is taken and never written to, so it costs no memory.
+    /// Memory references are unsigned. The lower half is allocated but never written, so it uses no physical memory.
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @ValueSource(longs = {Memory.DEFAULT_CAPACITY, Memory.MAX_CAPACITY})
@@ -61,7 +61,7 @@ final class SnapshotOfCommandsIT {
         }
     }
 
-    /// All but MIGRATE, which needs a second node, and then deletes as DEL does.
+    /// All write commands except MIGRATE, which needs a second node and deletes keys as DEL does.
     private static List<String> commandsThatWrite() {
         return EngineUnderTest.everyCommand().all().stream()
                 .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().values().stream()))
@@ -83,7 +83,7 @@ final class SnapshotOfCommandsIT {
                         .isEqualTo(node.digest());
             }
             Supplier<byte[]> walk = walk(node, new KeyspaceReader(memory.beginSnapshot(1L << 30)));
-            turn(node, writes); // however the threads are scheduled, these changes come before the walk
+            turn(node, writes); // these writes precede the snapshot job under any thread schedule
             CompletableFuture<byte[]> written = CompletableFuture.supplyAsync(walk);
             int turns = 0;
             do {
@@ -105,10 +105,10 @@ final class SnapshotOfCommandsIT {
             writes.next();
         }
         node.pass(50);
-        node.history(); // the stream keeps what nobody has taken
+        node.history(); // drain the replication stream, which retains unread bytes
     }
 
-    /// Writes the head of a snapshot now, and the keys when it is asked for the bytes.
+    /// Writes the RDB header now. The returned supplier writes the keys and returns the snapshot.
     private static Supplier<byte[]> walk(EngineUnderTest node, KeyspaceReader keyspace) {
         SnapshotFixture.Collected target = new SnapshotFixture.Collected();
         SnapshotJob walk = new SnapshotJob(

@@ -23,7 +23,7 @@ final class SnapshotSchedulerTest {
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private final List<String> heard = new ArrayList<>();
 
-    /// Joins whatever begins, and says what it hears.
+    /// A consumer that joins every snapshot job and records its callbacks.
     private class Listening implements User {
         private final String name;
 
@@ -165,7 +165,7 @@ final class SnapshotSchedulerTest {
             } else if (held > helds.getLast()) {
                 assertThat(node.walks.longestPauseNanos).isBetween(1L, 1_000_000L);
             }
-            // Nothing was written: nobody has to wait.
+            // An event-loop iteration without writes is not throttled.
             node.walks.longestPauseNanos = 0;
             walks.endOfIteration(node.clock.nanos());
             assertThat(node.walks.longestPauseNanos).isZero();

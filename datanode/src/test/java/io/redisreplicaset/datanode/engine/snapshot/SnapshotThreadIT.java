@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Saves by a real second thread, while this one does anything to the data: each file must hold its instant.
+/// Saves on a real snapshot thread while the test thread changes the data at random. Each RDB file must hold the data
+/// as of the start of its save.
 final class SnapshotThreadIT {
     private static final int SNAPSHOTS = 300;
 

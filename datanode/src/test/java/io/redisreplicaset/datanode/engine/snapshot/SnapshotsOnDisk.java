@@ -11,8 +11,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 
-/// Snapshots of a [SnapshotFixture] in a folder. The disk's thread and the owner's take turns, so nothing depends
-/// on time.
+/// Saves the snapshots of a [SnapshotFixture] to a directory. The test runs the tasks of the disk thread and the main
+/// thread alternately, so nothing depends on timing.
 public final class SnapshotsOnDisk {
     private static final long PROCESS_ID = 4711;
 
@@ -43,7 +43,7 @@ public final class SnapshotsOnDisk {
         }
     }
 
-    /// The save of this number meets a full disk.
+    /// Makes the save with this sequence number fail with a full disk.
     void fillUpForSave(int number) throws IOException {
         Files.createSymbolicLink(directory.resolve("temp-" + PROCESS_ID + "-" + number + ".rdb"), Path.of("/dev/full"));
     }
@@ -76,7 +76,7 @@ public final class SnapshotsOnDisk {
         }
     }
 
-    /// The digest of what the file holds.
+    /// Returns the digest of the data in `dump.rdb`.
     public String loaded() throws IOException {
         SnapshotFixture other = new SnapshotFixture();
         other.load(Files.readAllBytes(file()), false);
