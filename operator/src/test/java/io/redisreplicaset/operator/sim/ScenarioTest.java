@@ -6,7 +6,7 @@ import io.redisreplicaset.operator.api.TopologyType;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What users and engineers ask about, as stories: each is a file in `src/test/resources/scenarios`.
+/// Golden-file tests of common scenarios. Each expected trace is a file in `src/test/resources/scenarios`.
 final class ScenarioTest {
     private static final SimSettings QUORUM = SimSettings.of(3, Durability.QUORUM);
 

@@ -7,10 +7,9 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// A set on a calm network, and what happens to it, written down step by step.
+/// Drives a simulated set through a scripted sequence of steps, without random faults or delays.
 ///
-/// A step never depends on whether the set does right: the same schedule is to be carried out with a mistake and
-/// without.
+/// No step may depend on the set behaving correctly: the same schedule must run with and without an injected bug.
 final class Schedule {
     private static final long PATIENCE = 60 * VirtualTime.SECOND;
 
@@ -24,8 +23,7 @@ final class Schedule {
         return sim;
     }
 
-    /// The set begins, and is whole. Of several coordinators only the first has had a hand in it; the others stand
-    /// still.
+    /// Starts the set and runs until it has converged. All coordinators but the first are frozen from the start.
     Schedule begun() {
         sim.begin(0);
         sim.coordinators().stream().skip(1).forEach(Coordinator::freeze);
@@ -33,7 +31,7 @@ final class Schedule {
         return this;
     }
 
-    /// @throws IllegalStateException where the set does not become what the schedule needs
+    /// @throws IllegalStateException if the set does not converge in time
     void settled() {
         Wholeness whole = new Wholeness(sim);
         until(whole::is);
@@ -46,12 +44,12 @@ final class Schedule {
         }
     }
 
-    /// As [#until], but right after the event that makes it so, with no time in between.
+    /// Like [#until], but runs `then` directly after the event that makes the condition true, before time advances.
     void atOnce(BooleanSupplier isSo, Runnable then) {
         atOnce(isSo, then, () -> {});
     }
 
-    /// @param cause what makes it so; done when it is already waited for
+    /// @param cause makes the condition true; runs after the trigger is registered
     void atOnce(BooleanSupplier isSo, Runnable then, Runnable cause) {
         boolean[] hasHappened = {false};
         sim.when(isSo, () -> {
@@ -98,7 +96,7 @@ final class Schedule {
                 .isPresent();
     }
 
-    /// As far as the process knows.
+    /// Whether the node has promised at least `epoch`, according to its in-memory state.
     boolean hasPromised(String node, long epoch) {
         return node(node).membership().heartbeatAnswer().promisedEpoch() >= epoch;
     }
@@ -112,7 +110,7 @@ final class Schedule {
 
     // ------------------------------------------------------------------ faults
 
-    /// A node is named by its name, a coordinator and the API server by theirs.
+    /// Resolves a node name to its network host. For a coordinator or the API server, the name is the host.
     private String host(String name) {
         return sim.cluster().pod(name).map(Pod::host).orElse(name);
     }
@@ -129,7 +127,7 @@ final class Schedule {
         sim.network().healAll();
     }
 
-    /// The process ends without having saved anything, and is started again.
+    /// Kills the node's process without a save. The process is then restarted.
     void kill(String node) {
         sim.trace().add(node, "KILL");
         sim.cluster().kill(pod(node), true);
@@ -140,7 +138,7 @@ final class Schedule {
         sim.cluster().destroy(pod(node), true);
     }
 
-    /// A write that `node` answers for, while those in `without` do not get it.
+    /// Partitions `node` from the nodes in `without`, sends it a write and waits for the acknowledgement.
     void writeWithout(String node, String... without) {
         cut(node, without);
         Probe probe = clientOf(node);

@@ -3,9 +3,10 @@ package io.redisreplicaset.operator.sim;
 import io.redisreplicaset.operator.api.Durability;
 import io.redisreplicaset.operator.sim.SimSettings.Memory;
 
-/// For each mistake one course of events in which it costs a write that a client was told is done.
+/// For each injected protocol bug, one schedule in which that bug loses an acknowledged write.
 ///
-/// All of them begin with n-0 as master of epoch 1, and end when whatever was cut off has had time to do harm.
+/// Every schedule starts with n-0 as master of epoch 1, and ends after the partitioned processes have had time to do
+/// harm.
 final class Schedules {
     private static final SimSettings THREE = SimSettings.of(3, Durability.QUORUM);
     private static final String ZERO = "n-0";
@@ -19,7 +20,7 @@ final class Schedules {
 
     private Schedules() {}
 
-    /// Which one shows that mistake.
+    /// Runs the schedule that exposes the given bug.
     static Schedule run(Wrong wrong, Mutation mutation, Rules.Rule... ignored) {
         Schedule schedule = new Schedule(settings(wrong), mutation);
         for (Rules.Rule rule : ignored) {
@@ -51,7 +52,7 @@ final class Schedules {
         return switch (wrong) {
             case PROMISE_NOT_PERSISTED -> THREE.with(Memory.LOG);
             case NO_JOINT_QUORUM -> SimSettings.of(4, Durability.QUORUM).withWriteQuorum(2);
-            // Two commit a write, however many voters there are: so it takes none of those that have promised.
+            // W is 2 for any number of voters, so a write can commit without the nodes that have promised.
             case TARGET_WITHOUT_COMPARE_AND_SWAP -> THREE.withWriteQuorum(2).withCoordinators(2);
             case DATA_THROWN_AWAY_BEFORE_THE_SYNC_IS_COMPLETE ->
                 THREE.withBacklog(600).withLinkTimeout(3_000);
@@ -66,8 +67,8 @@ final class Schedules {
         };
     }
 
-    /// n-1 and n-2 have promised epoch 2; before anybody is promoted n-2 restarts, with all its data, and hears only
-    /// the old master. If it has forgotten its promise, the two of them commit a write that n-1 never sees.
+    /// n-1 and n-2 have promised epoch 2. Before the promotion, n-2 restarts with all its data and is contacted
+    /// only by the old master. If n-2 has lost its promise, those two commit a write that n-1 never receives.
     private static void aPromiserRestartsBetweenPromiseAndPromotion(Schedule at) {
         at.cut(ZERO, ALPHA, ONE, TWO);
         at.atOnce(
@@ -81,8 +82,8 @@ final class Schedules {
         at.coordinator(ALPHA).thaw();
     }
 
-    /// A write is on its way when the master is cut off, and arrives at n-2 after that one has promised epoch 2, told
-    /// what it holds, and not been chosen.
+    /// A write is in flight when the master is partitioned. It reaches n-2 after n-2 has promised epoch 2, reported
+    /// its offset and not been elected.
     private static void theOldMastersLastWriteReachesAPromiser(Schedule at) {
         Probe client = at.clientOf(ZERO);
         int write = client.write();
@@ -95,8 +96,8 @@ final class Schedules {
         at.coordinator(ALPHA).thaw();
     }
 
-    /// n-2 missed a write of epoch 1. It is told to follow n-1, master of epoch 2, cannot reach it, and n-1 dies.
-    /// n-0 holds the write and has heard nothing of epoch 2.
+    /// n-2 missed a write of epoch 1. It is ordered to follow n-1, the master of epoch 2, but cannot reach it, and
+    /// n-1 dies. n-0 holds the write and is unaware of epoch 2.
     private static void aLaggardIsToldToFollowANewMasterThatDies(Schedule at) {
         at.writeWithout(ZERO, TWO);
         at.cut(ONE, TWO);
@@ -107,15 +108,16 @@ final class Schedules {
         at.healAll();
     }
 
-    /// n-0 and n-1 hold a write. n-0 is cut off; n-1 is killed and comes back with nothing.
+    /// n-0 and n-1 hold a write. n-0 is partitioned; n-1 is killed and restarts without data.
     private static void oneHolderForgetsAndTheOtherIsCutOff(Schedule at) {
         at.writeWithout(ZERO, TWO);
         at.cut(ZERO, ALPHA, ONE, TWO);
         at.kill(ONE);
     }
 
-    /// n-0, n-1 and n-2 of five hold a write. n-1 and n-2 are cut off, n-0 is killed and comes back with nothing. n-4
-    /// has stopped and answers until its process ends: with n-3 that makes two promises, and three are needed.
+    /// Of five nodes, n-0, n-1 and n-2 hold a write. n-1 and n-2 are partitioned; n-0 is killed and restarts
+    /// without data. n-4 is shutting down and responds until it exits. With n-3 that makes two promises, but three
+    /// are needed.
     private static void aLaggardStopsWhileAnotherIsAsked(Schedule at) {
         at.writeWithout(ZERO, THIRD, FOURTH);
         at.cut(ONE, ALPHA, ZERO, THIRD, FOURTH);
@@ -125,7 +127,7 @@ final class Schedules {
         at.kill(ZERO);
     }
 
-    /// The master writes while nobody else hears it.
+    /// The master executes a write while it is partitioned from both replicas.
     private static void theMasterIsCutOffWithItsLastWrites(Schedule at) {
         at.cut(ZERO, ONE, TWO);
         at.clientOf(ZERO).write();
@@ -133,7 +135,7 @@ final class Schedules {
         at.cut(ZERO, ALPHA);
     }
 
-    /// n-0 and n-1 hold a write. n-0 is killed and comes back with nothing, n-1 is cut off; n-2 answers.
+    /// n-0 and n-1 hold a write. n-0 is killed and restarts without data, n-1 is partitioned, and n-2 responds.
     private static void onlyTheLaggardAnswers(Schedule at) {
         at.writeWithout(ZERO, TWO);
         at.cut(ONE, ALPHA, ZERO, TWO);
@@ -149,8 +151,8 @@ final class Schedules {
         at.cut(ZERO, ONE);
     }
 
-    /// Two of four commit a write, so three of four elect. A fifth voter is added: the master and it alone commit the
-    /// marker and a write, then both are cut off before anybody has noticed.
+    /// With four voters and W = 2, an election needs three. A fifth voter is added, and only it and the master
+    /// commit the marker and a write. Both are partitioned before any other process learns of that.
     private static void theNewVoterIsTheOnlyOneThatHeard(Schedule at) {
         at.sim().wants(intent -> IntentChange.replicas(intent, 5));
         at.atOnce(() -> at.isMasterOf(ZERO, 2), () -> {
@@ -165,8 +167,8 @@ final class Schedules {
         at.coordinator(ALPHA).begin();
     }
 
-    /// n-0 and n-2 hold a write. n-2 is scaled away; before the two that are left have committed that, n-0 dies.
-    /// Of two voters one elects: n-1 must not be enough.
+    /// n-0 and n-2 hold a write. A scale-down removes n-2, and n-0 dies before the remaining two commit the change.
+    /// One of two voters is an election quorum, but n-1 alone must not suffice yet.
     private static void theRemovedVoterIsTheOnlyOneThatHeard(Schedule at) {
         at.writeWithout(ZERO, ONE);
         at.sim().wants(intent -> IntentChange.replicas(intent, 2));
@@ -174,9 +176,10 @@ final class Schedules {
         at.heal(ZERO, ONE);
     }
 
-    /// alpha has gathered the promises of epoch 2 when it is stopped and cut off from the record. beta goes on with n-0
-    /// alone: the set grows to five, and n-0, n-3 and n-4 commit a write. n-1 and n-2 are told of that epoch, and
-    /// reach nobody who holds its history. Then alpha goes on, where only these two answer.
+    /// Coordinator alpha collects the promises for epoch 2, and is then frozen and partitioned from the API server.
+    /// Coordinator beta continues with n-0 alone: the set grows to five, and n-0, n-3 and n-4 commit a write. n-1
+    /// and n-2 learn of that epoch but reach no node that holds its data. Then alpha resumes and reaches only those
+    /// two.
     private static void aStoppedCoordinatorGoesOnAfterAChangeOfVoters(Schedule at) {
         at.cut(ZERO, ALPHA, ONE, TWO);
         at.cut(BETA, ONE, TWO);
@@ -198,14 +201,14 @@ final class Schedules {
         for (String holder : new String[] {ZERO, THIRD, FOURTH}) {
             at.cut(holder, ALPHA, BETA);
         }
-        // Until nobody has a status any more that is fresh enough to put the record right.
+        // Wait until every cached node status is too old to correct the record.
         at.pass(2_500);
         at.coordinator(ALPHA).thaw();
         at.pass(100);
         at.sim().network().heal(Sim.API, ALPHA);
     }
 
-    /// n-1 and n-2 have fallen so far behind that both need a whole copy. The master dies when both are at it.
+    /// n-1 and n-2 lag so far that both need a full sync. The master is lost while both syncs are running.
     private static void theMasterDiesWhileAllCopyFromIt(Schedule at) {
         at.writeWithout(ZERO);
         at.coordinator(ALPHA).freeze();

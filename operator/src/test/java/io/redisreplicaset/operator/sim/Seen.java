@@ -8,9 +8,9 @@ import io.redisreplicaset.operator.topology.SetRecord;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What one coordinator knows of one pod.
+/// One coordinator's cached observations of one pod.
 final class Seen {
-    /// The run that was seen to be master of an epoch.
+    /// The run id of the process that was observed as master of an epoch.
     private record MasterRun(long epoch, String runId) {}
 
     private final Instant since;
@@ -40,7 +40,7 @@ final class Seen {
         readySince = newer.isReady() ? Optional.of(readySince.orElse(now)) : Optional.empty();
     }
 
-    /// Answers may overtake one another; the later question wins.
+    /// Stores a node status. Replies may arrive out of order, so the one to the latest request wins.
     void learn(Observation<NodeStatus> fact) {
         if (!fact.at().isBefore(status.at())) {
             status = fact;

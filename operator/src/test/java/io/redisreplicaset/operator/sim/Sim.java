@@ -14,14 +14,14 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
-/// One simulated set with all around it: network, pods, record store, coordinators and users. A seed and its
-/// settings determine everything that happens in it.
+/// One simulated set and its environment: network, pods, record store, coordinators and clients. The seed and the
+/// settings determine the whole run.
 final class Sim {
     static final String SET_ID = "set";
     static final String API = "api";
     private static final long GLANCE = 50 * VirtualTime.MS;
 
-    /// Something to be done as soon as something is so.
+    /// An action that runs once, as soon as its condition is true.
     private record Trap(BooleanSupplier isSo, Runnable then) {}
 
     private final SimSettings settings;
@@ -59,12 +59,12 @@ final class Sim {
         this.intent = settings.intent();
     }
 
-    /// What all clocks are off by: nothing may depend on it.
+    /// Sets the skew of all clocks. No behaviour may depend on it.
     void clocksAreOffBy(Duration skew) {
         clockSkew = skew;
     }
 
-    /// Latencies, delays and sizes are drawn, and not always the least.
+    /// Makes latencies, delays and sizes random instead of fixed and minimal.
     void isNotCalm() {
         isCalm = false;
     }
@@ -89,7 +89,7 @@ final class Sim {
 
     // ------------------------------------------------------------------ running
 
-    /// One event, and what waited for what it brought about.
+    /// Runs the next event, then every trigger whose condition is now true.
     void step() {
         steps++;
         time.runNext();
@@ -113,9 +113,9 @@ final class Sim {
         time.idleUntil(end);
     }
 
-    /// Looks now and then whether something has come about.
+    /// Runs the simulation and polls the condition periodically.
     ///
-    /// @return whether it did in time
+    /// @return whether the condition became true in time
     boolean runUntil(BooleanSupplier isSo, long atMostNanos) {
         long end = time.now() + atMostNanos;
         while (!isSo.getAsBoolean()) {
@@ -127,7 +127,7 @@ final class Sim {
         return true;
     }
 
-    /// Does something once, right after the event that makes it so.
+    /// Runs `then` once, directly after the event that makes the condition true.
     void when(BooleanSupplier isSo, Runnable then) {
         traps.add(new Trap(isSo, then));
     }
@@ -182,7 +182,7 @@ final class Sim {
         return intent;
     }
 
-    /// The user wants something else of the set.
+    /// Changes the desired state of the set.
     void wants(UnaryOperator<SetIntent> change) {
         intent = change.apply(intent);
         cluster.changed();
@@ -196,9 +196,9 @@ final class Sim {
         pingsAreOn = false;
     }
 
-    // ------------------------------------------------------------------ chance
+    // ------------------------------------------------------------------ ids and random values
 
-    /// 40 hex digits that nobody else has; the first one says of what.
+    /// Returns a unique id of 40 hex digits, the first of which is `kind`.
     String freshId(char kind) {
         return kind + String.format("%039x", ++ids);
     }
@@ -219,7 +219,7 @@ final class Sim {
         return isCalm ? 300 * VirtualTime.MS : random.nextLong(50, 1_500) * VirtualTime.MS;
     }
 
-    /// Between a node's last save and the end of its process. It answers until then.
+    /// The time from a node's final save to its exit. The node responds until it exits.
     long exitNanos() {
         return isCalm ? calmExitNanos : random.nextLong(500 * VirtualTime.MS);
     }
@@ -232,29 +232,29 @@ final class Sim {
         return isCalm;
     }
 
-    /// To the disk, and from there back to the process.
+    /// The latency from the process to the disk, and of the completion back to the process.
     long diskNanos() {
         return isCalm ? 0 : random.nextLong(3 * VirtualTime.MS);
     }
 
-    /// Now and then longer than anybody waits for it.
+    /// The latency of a slow disk, which sometimes exceeds the callers' timeouts.
     long slowDiskNanos() {
         return isCalm ? 3 * VirtualTime.SECOND : random.nextLong(5 * VirtualTime.SECOND);
     }
 
-    /// Between a coordinator's decision and its deed.
+    /// The delay between a coordinator's decision and its execution.
     long handNanos() {
         return isCalm ? 0 : random.nextLong(2 * VirtualTime.MS);
     }
 
-    /// A process's monotonic clock begins anywhere.
+    /// The arbitrary origin of a process's monotonic clock.
     long nodeClockOffset() {
         return clockSkew.toNanos() / 3 + (ids % 17) * VirtualTime.SECOND;
     }
 
-    // ------------------------------------------------------------------ news
+    // ------------------------------------------------------------------ notifications
 
-    /// How often coordinators told of what.
+    /// The number of Events that the coordinators emitted, by reason.
     Map<Reason, Integer> events() {
         return events;
     }
@@ -271,7 +271,7 @@ final class Sim {
                 .forEach(coordinator -> coordinator.learnLater(coordinator.incarnation(), view));
     }
 
-    /// A node tells those who watch it that something has changed.
+    /// Notifies the coordinators that the node's state has changed.
     void notifyWatchers(NodeProcess node, String event) {
         trace.add(node.name(), "tells", event);
         for (Coordinator coordinator : coordinators) {

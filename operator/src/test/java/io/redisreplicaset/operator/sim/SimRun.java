@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/// One seed from beginning to end: a time of faults, then peace, in which the set has to find back by itself.
+/// Runs one seed: a phase with random faults, then a fault-free phase in which the set must recover unaided.
 final class SimRun {
-    /// In which a set that can must be whole again. The longest waits in it are one for a change of voters that
-    /// can't be committed, one for an attempt that comes to nothing, and the back-off after it.
+    /// The time within which a recoverable set must converge. It covers the longest waits: a change of voters that
+    /// cannot commit, a failed attempt, and the backoff after it.
     private static final long PEACE = 120 * VirtualTime.SECOND;
 
-    /// After which it is looked whether the set can.
+    /// The time after which the run checks whether the set is recoverable at all.
     private static final long PATIENCE = 20 * VirtualTime.SECOND;
 
     private static final int USERS = 3;
 
-    /// How a run that broke no rule ended.
+    /// The outcome of a run that violated no invariant.
     enum End {
-        /// A master serves, all follow it and hold the same.
+        /// A master is serving, and all other nodes replicate from it and hold the same data.
         WHOLE,
-        /// More was lost than the set can bear: it waits for a human, as it must.
+        /// The set lost more than it can tolerate, and correctly waits for manual intervention.
         BLOCKED
     }
 
-    /// A run that did not end as it must, and how to see it again.
+    /// Reports a failed run, with the options that reproduce it.
     static final class Failure extends AssertionError {
         private static final long serialVersionUID = 1;
 
@@ -73,7 +73,7 @@ final class SimRun {
         return this;
     }
 
-    /// @throws Failure where a rule was broken, a machine stopped, or the set did not find back
+    /// @throws Failure if an invariant was violated, a state machine threw, or the set did not recover
     End run() {
         try {
             sim.begin(USERS);

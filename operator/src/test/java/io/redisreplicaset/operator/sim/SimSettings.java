@@ -11,15 +11,15 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
-/// What kind of set a run has, and on what kind of machines.
+/// The configuration of a simulated set and of its environment.
 ///
 /// @param writeQuorum empty for a majority
-/// @param persistent a deleted node comes back on its disk
-/// @param memory what of the data outlives a killed process
-/// @param linkTimeoutMillis after which silence ends a replication link
+/// @param persistent whether a deleted node keeps its disk
+/// @param memory which data survives when a process is killed
+/// @param linkTimeoutMillis the idle time after which a replication link is closed
 /// @param quorumMillis how long a reply is held before its outcome is unknown
-/// @param shutdownMillis how long a node waits to be relieved
-/// @param leadsClients the coordinators write where new connections go, as on Kubernetes; else the labels say it
+/// @param shutdownMillis how long a terminating node waits for a switchover
+/// @param leadsClients whether coordinators route new connections, as on Kubernetes; otherwise the labels do
 record SimSettings(
         int replicas,
         Durability durability,
@@ -35,11 +35,11 @@ record SimSettings(
         long shutdownMillis,
         long backlogBytes,
         boolean leadsClients) {
-    /// What a process that is killed leaves behind.
+    /// The data that survives when a process is killed.
     enum Memory {
-        /// Its last snapshot, which is older than its last ack.
+        /// The last snapshot, which is older than the node's last ack.
         SNAPSHOTS,
-        /// A log that was written before each ack.
+        /// An AOF that was written before each ack.
         LOG
     }
 
@@ -142,12 +142,12 @@ record SimSettings(
         return durability.waitsForQuorum();
     }
 
-    /// Then a [LogSide] says what outlives a process, and not `memory`.
+    /// Whether acks wait for fsync. If so, a [LogSide] determines which data survives a kill, instead of `memory`.
     boolean waitsForDisk() {
         return durability == Durability.QUORUM_FSYNC;
     }
 
-    /// The same set with durability QuorumFsync, and with what that needs.
+    /// Returns these settings with durability QuorumFsync, persistent disks and at least three nodes.
     SimSettings fsynced() {
         return new SimSettings(
                 Math.max(3, replicas),
@@ -166,7 +166,7 @@ record SimSettings(
                 leadsClients);
     }
 
-    /// The default of the resource: with fewer than three there is no majority to be cut off from.
+    /// Mirrors the resource's default: with fewer than three nodes there is no majority to be isolated from.
     boolean closesWhenIsolated() {
         return replicas >= 3;
     }

@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.sim;
 
 import io.redisreplicaset.operator.topology.SetRecord;
 
-/// Where the set's record is: replaced as a whole, and only by who has read the present one.
+/// Stores the set's record, which is replaced as a whole by compare-and-swap.
 final class Store {
     private final Sim sim;
     private SetRecord record = SetRecord.initial("v0");
@@ -16,7 +16,7 @@ final class Store {
         return record;
     }
 
-    /// @return whether it was taken
+    /// @return whether the write was accepted
     boolean save(String expectedVersion, SetRecord next) {
         boolean isExpected = record.version().equals(expectedVersion);
         if (!isExpected && sim.mutation().comparesVersions(next)) {
@@ -28,21 +28,21 @@ final class Store {
         return true;
     }
 
-    /// The set was deleted and created again, or its status was.
+    /// Resets the record, as if the resource or its status had been deleted and recreated.
     void forget() {
         record = SetRecord.initial("v" + ++version);
         sim.trace().add("-", "FORGETS", "the record");
         sim.show(record);
     }
 
-    /// The status came back from a backup.
+    /// Overwrites the record, as if the status had been restored from a backup.
     void restore(SetRecord old) {
         record = old.withVersion("v" + ++version);
         sim.trace().add("-", "RESTORES", "the record of epoch", old.epoch());
         sim.show(record);
     }
 
-    /// Of two records the one that was written later.
+    /// Returns the record that was written later.
     static SetRecord newer(SetRecord a, SetRecord b) {
         return number(b) > number(a) ? b : a;
     }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A schedule told as a text that is committed beside the tests. A change of behaviour shows as a change of the text,
-/// in words; `-Dscenarios.accept=true` takes the new one.
+/// Compares the trace of a schedule with a golden file, so that a change of behaviour shows as a readable diff.
+/// `-Dscenarios.accept=true` updates the file.
 final class Story {
     private static final String ACCEPT = "scenarios.accept";
     private static final String DIRECTORY = "operator/src/test/resources/scenarios/";
 
-    /// True, and of no interest to somebody who wants to see how a set finds its way.
+    /// Kinds of trace line that are omitted because they do not help to follow the scenario.
     private static final Set<String> LEFT_OUT = Set.of("tells", "PEERS", "no link", "conflicts", "copies", "unlinked");
 
     private final Schedule schedule;
@@ -28,17 +28,17 @@ final class Story {
         text.append("# ").append(title).append('\n');
     }
 
-    /// Begins with a set of which nothing is there yet.
+    /// Starts a scenario with a set that has not been created yet.
     static Story of(SimSettings settings, String title) {
         Schedule schedule = new Schedule(settings, Mutation.NONE);
         schedule.sim().trace().tellAll();
         return new Story(schedule, title);
     }
 
-    /// Begins with a set that runs.
+    /// Starts a scenario with a running set.
     static Story ofRunning(SimSettings settings, String title) {
         Schedule schedule = new Schedule(settings, Mutation.NONE).begun();
-        // Until every probe has found its node ready.
+        // Wait until every readiness probe has passed.
         schedule.pass(3_000);
         schedule.sim().trace().tellAll();
         return new Story(schedule, title);
@@ -48,7 +48,7 @@ final class Story {
         return schedule;
     }
 
-    /// What the next events are about.
+    /// Appends a heading, runs the step, and appends its trace.
     Story then(String words, Runnable deed) {
         take();
         text.append("\n-- ").append(words).append("\n\n");

@@ -8,7 +8,7 @@ import io.redisreplicaset.operator.sim.Rules.Rule;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// The rule that no subscriber learns of a write that a failover undoes, and the proof that it can fire.
+/// Tests the invariant that no subscriber learns of a write that a failover undoes, and that its check can fail.
 final class SubscriberSimTest {
     private static final Mutation SENT_AT_ONCE = new Mutation() {
         @Override

@@ -8,7 +8,7 @@ import java.util.List;
 /// The subscribers of one process. Each write of a master is a keyspace event, which waits for the write's offset as
 /// its reply does.
 final class Subscriptions {
-    /// @param epoch in which it was sent, which may be later than the one in which the write ran
+    /// @param epoch the epoch in which the message was sent, which may be later than that of the write
     record Message(int write, long epoch) {}
 
     private record Held(int write, long offset) {}
@@ -38,7 +38,7 @@ final class Subscriptions {
         };
     }
 
-    /// The write that has just run.
+    /// Queues the keyspace event for the write that has just been executed.
     void publish(int write) {
         held.addLast(new Held(write, node.data().end().endOffset()));
         release();
@@ -54,9 +54,9 @@ final class Subscriptions {
         }
     }
 
-    /// Held messages are never sent.
+    /// Drops all subscribers and discards the held messages.
     ///
-    /// @param closesConnections false where the machine is gone
+    /// @param closesConnections false if the machine has failed
     void close(boolean closesConnections) {
         subscribers.forEach(closesConnections ? Wire::closeAsServer : Wire::vanishAsServer);
         subscribers.clear();

@@ -10,12 +10,12 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// A planned switchover that comes to nothing, or loses its coordinator, leaves the set as able as it was.
+/// A switchover that is aborted, or loses its coordinator, does not reduce the set's ability to serve and recover.
 final class SwitchoverSimTest {
     private static final SimSettings QUORUM =
             SimSettings.of(3, Durability.QUORUM).leadingClients();
 
-    /// The coordinator reaches the API server and no node, from the moment at which the master holds its writes.
+    /// Starts a switchover. Once the master pauses writes, the coordinator reaches the API server but no data node.
     private static Schedule cutOffWhilePaused() {
         Schedule at = new Schedule(QUORUM, Mutation.NONE).begun();
         at.atOnce(
@@ -66,7 +66,7 @@ final class SwitchoverSimTest {
         losesTwoDisks(at);
     }
 
-    /// Its writes have gone on by then, and the target does not hold them.
+    /// The master has resumed writes by then, and the switchover target does not hold them.
     @Test
     void a_master_that_nobody_fenced_in_time_is_not_fenced_later() {
         Schedule at = cutOffWhilePaused();

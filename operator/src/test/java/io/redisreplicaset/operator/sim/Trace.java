@@ -7,18 +7,18 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What happened, one line each, in fixed columns:
+/// The simulation's event log, one line per event, in fixed columns:
 ///
 /// ```
-///  seconds  who        what        details
+///  seconds  actor      event       details
 ///    12.304 set-1      promised    epoch 3 to alpha/1
 /// ```
 ///
-/// Only the last lines are kept, and none is put into words before somebody wants to read it.
+/// Only the last lines are kept, and they are formatted lazily.
 final class Trace {
     private static final int KEPT = 60;
 
-    /// One line; `details` are values that do not change any more.
+    /// One trace line. `details` must be immutable.
     private record Line(long nanos, String who, String what, List<Object> details) {
         String render() {
             String words = details.stream().map(String::valueOf).collect(Collectors.joining(" "));
@@ -50,7 +50,7 @@ final class Trace {
         }
     }
 
-    /// What would crowd out all else, and is kept only where everything is.
+    /// Adds a high-volume line, but only if all lines are kept: it would crowd the others out of the ring buffer.
     void addDetail(String who, String what, Object... details) {
         if (tellsAll) {
             add(who, what, details);
@@ -71,7 +71,7 @@ final class Trace {
         return story.stream().map(Line::render).toList();
     }
 
-    /// Every line since this was last asked for, but those about `leftOut`.
+    /// Removes and returns the lines since the previous call, omitting the kinds in `leftOut`.
     List<String> takeAll(Set<String> leftOut) {
         List<String> lines = story.stream()
                 .filter(line -> !leftOut.contains(line.what()))

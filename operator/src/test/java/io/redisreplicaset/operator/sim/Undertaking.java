@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// Each thing that takes a coordinator several steps: what brings it about, and by what one sees that it is done.
+/// The multi-step operations of a coordinator, each with its trigger and its completion condition.
 enum Undertaking {
     FIRST_START,
     FAILOVER_OF_A_KILLED_MASTER,
@@ -34,7 +34,7 @@ enum Undertaking {
         return this == REPAIR_OF_A_CHAIN ? set.with(TopologyType.CHAIN) : set;
     }
 
-    /// Brings a set that has just been created to where this begins.
+    /// Brings a newly created set into the state in which this operation starts.
     void prepare(Schedule at) {
         if (this != FIRST_START) {
             at.settled();

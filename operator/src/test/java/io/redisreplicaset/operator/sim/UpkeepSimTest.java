@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Trees, fenced nodes and hibernation, with clients that write. `-Dtree.seeds=1000` is the long form.
+/// Simulates trees, fenced nodes and hibernation under write load. Use `-Dtree.seeds=1000` for a long run.
 final class UpkeepSimTest {
     private static final long SEEDS = Long.getLong("tree.seeds", 10);
     private static final String TREE = "0 0 1 1 2 2";
@@ -117,7 +117,7 @@ final class UpkeepSimTest {
         at.until(() -> at.isMasterOf("n-2", 2));
     }
 
-    /// The rules of the simulation see to it that no answered write is lost.
+    /// The simulation's invariants check that no acknowledged write is lost.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 5, 50, 500, 5_000, 6_000, 30_000})
     void a_set_wakes_up_whenever_its_hibernation_is_taken_back(int afterMillis) {

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///   NONE ──follow──► OPENING ──► GREETING ──► ASKING ──► UP
 ///                     ▲  │                      └► SYNCING ─┘
-///        in a while   │  ▼ refused, closed, silent
+///     after backoff   │  ▼ refused, closed, timed out
 ///                    WAITING
 /// ```
-/// Whether to believe an upstream, whether its snapshot may come in place of the data, and what may be acked, is
-/// asked of the membership.
+/// The node's membership state decides whether to accept an upstream, whether its snapshot may replace the data, and
+/// which offset may be acked.
 final class UpstreamSide {
     private static final long FIRST_RETRY = 100 * VirtualTime.MS;
     private static final long LONGEST_RETRY = VirtualTime.SECOND;
@@ -75,7 +75,7 @@ final class UpstreamSide {
         };
     }
 
-    /// Milliseconds since the link was last up; -1 where it is up or there is none.
+    /// Milliseconds since the link was last up, or -1 if it is up or the node has no upstream.
     long downMillis() {
         return state == State.NONE || state == State.UP ? -1 : (node.now() - downSince) / VirtualTime.MS;
     }
@@ -89,7 +89,7 @@ final class UpstreamSide {
         open();
     }
 
-    /// Behind this nothing that the upstream sent is applied, and nothing is acked.
+    /// Closes the link. Afterwards nothing from the upstream is applied or acked.
     void close() {
         if (state != State.NONE) {
             node.tell("unlinked");
@@ -158,7 +158,7 @@ final class UpstreamSide {
         });
     }
 
-    /// Once a second: acks, and gives up an upstream that says nothing.
+    /// Sends the periodic ack, or drops the link if it has timed out.
     void everySecond() {
         if (state == State.NONE || state == State.WAITING) {
             return;
@@ -170,14 +170,14 @@ final class UpstreamSide {
         }
     }
 
-    /// A disk behind this node holds that much: the upstream wants to know it too.
+    /// Queues the ack of a downstream replica for forwarding to the upstream.
     void relay(Ack ack) {
         if (state == State.UP) {
             relayed.add(ack);
         }
     }
 
-    /// More may be acked than before.
+    /// Schedules an ack for the end of this event-loop iteration, because a higher offset may now be acked.
     void ackSoon() {
         hasNews = true;
     }
@@ -202,7 +202,7 @@ final class UpstreamSide {
         }
     }
 
-    /// One connection; silent as soon as it is not the present one any more.
+    /// One connection to the upstream. It ignores all events once it is no longer the current one.
     private final class Connection implements Wire.End<OfReplication> {
         private final ReplicaHello hello;
         private final PsyncRequest request;

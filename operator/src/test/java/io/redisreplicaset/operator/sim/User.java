@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// A client: writes values that nobody else writes, and reads. It goes where the label leads, mostly, and keeps its
-/// connection until that is closed or of no use. What it does not hear the end of, it counts as unknown.
+/// A simulated client that reads, and writes unique values. It usually connects to the pod labelled as master, and
+/// keeps the connection until it is closed or unusable. A command without a reply has an unknown outcome.
 final class User {
     private static final long PATIENCE = 3 * VirtualTime.SECOND;
 
@@ -33,7 +33,7 @@ final class User {
         isStopped = true;
     }
 
-    /// Writes that it was told are done.
+    /// The number of acknowledged writes.
     int answered() {
         return answered;
     }
@@ -94,7 +94,7 @@ final class User {
             return equals(session);
         }
 
-        /// No answer in time: the connection is of no use, and the outcome unknown.
+        /// Arms the reply timeout. On expiry the connection is dropped and the outcome is unknown.
         private void giveUpLater() {
             int mine = questions;
             sim.time().after(PATIENCE, () -> {
@@ -130,7 +130,7 @@ final class User {
         public void closed() {
             if (isPresent()) {
                 session = null;
-                // Between two commands the next one is on its way already.
+                // An idle session has already scheduled its next command.
                 if (!isOpen || waitsFor.isPresent()) {
                     later();
                 }

@@ -1,6 +1,6 @@
 package io.redisreplicaset.operator.sim;
 
-/// A rule is broken.
+/// Thrown when an invariant of the simulation is violated.
 final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 

@@ -3,10 +3,9 @@ package io.redisreplicaset.operator.sim;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/// The one clock, and all that is going to happen, in order. Nobody sleeps: time goes on to the next event.
+/// The simulation's clock and event queue. Time jumps to the next event, so no thread sleeps.
 ///
-/// Two events of the same instant happen in the order in which they were asked for, so a run depends on nothing
-/// but its seed.
+/// Events of the same instant run in the order in which they were scheduled, so a run depends only on its seed.
 final class VirtualTime {
     static final long MS = 1_000_000L;
     static final long SECOND = 1_000 * MS;
@@ -30,7 +29,7 @@ final class VirtualTime {
         at(now + nanos, what);
     }
 
-    /// When the next event is; [Long#MAX_VALUE] for never.
+    /// The time of the next event, or [Long#MAX_VALUE] if there is none.
     long nextAt() {
         Due next = queue.peek();
         return next == null ? Long.MAX_VALUE : next.at();
@@ -42,7 +41,7 @@ final class VirtualTime {
         next.what().run();
     }
 
-    /// Nothing happens until then.
+    /// Advances the clock without running events.
     void idleUntil(long nanos) {
         now = Math.max(now, nanos);
     }

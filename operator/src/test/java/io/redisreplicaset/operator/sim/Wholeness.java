@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What a set looks like that needs nothing: the record is at rest, its master takes writes, and every wanted node
-/// is a voter and follows.
+/// Checks whether a set has converged: the record shows no operation in progress, the master accepts writes, and every
+/// desired node is a voter and, unless it is the master, replicates.
 final class Wholeness {
     private final Sim sim;
 
@@ -21,7 +21,7 @@ final class Wholeness {
         return missing().isEmpty();
     }
 
-    /// What it still needs; empty for nothing.
+    /// Returns why the set has not converged, or an empty string if it has.
     String missing() {
         SetRecord record = sim.store().record();
         if (record.attempt().isPresent()

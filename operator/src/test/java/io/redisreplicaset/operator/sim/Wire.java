@@ -4,12 +4,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A connection between two hosts, as TCP has it: in order, whole, until one side closes it or its machine is
-/// gone.
+/// A simulated TCP connection: ordered and lossless until one side closes it or its machine fails.
 final class Wire<M> {
-    /// One end. Both callbacks come in the order in which the other end did its part.
+    /// One endpoint. Its callbacks run in the order in which the peer sent and closed.
     interface End<M> {
-        /// The connection stands; only the end that opened it is told.
+        /// Called on the client side only, when the connection is established.
         default void opened() {}
 
         void received(M message);
@@ -39,9 +38,9 @@ final class Wire<M> {
         this.client = client.apply(this);
     }
 
-    /// Begins to open a connection.
+    /// Starts to open a connection.
     ///
-    /// @param door what stands at the other side when the request arrives there; empty refuses
+    /// @param door supplies the server endpoint when the request arrives; empty refuses the connection
     static <M> Wire<M> open(
             Network network,
             String clientHost,
@@ -77,7 +76,7 @@ final class Wire<M> {
             if (end != null && !serverIsGone) {
                 end.received(message);
             } else if (serverVanished) {
-                // Sent again and again, until the machine is back and knows nothing of this connection.
+                // TCP retransmits until the machine is up again and resets the unknown connection.
                 network.whenUp(serverHost, this::resetClient);
             }
         });
@@ -129,8 +128,8 @@ final class Wire<M> {
         });
     }
 
-    /// The machine under that end has failed: it hears nothing any more, and nobody is told, until it is back and
-    /// is sent something that it does not know.
+    /// Simulates a failure of the client's machine. The client receives nothing more, and the peer notices only
+    /// when the machine is up again and answers a packet with a reset.
     void vanishAsClient() {
         clientIsGone = true;
         clientVanished = true;

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
-/// The mistakes that an implementation of this protocol could make and not notice. The simulation has to notice
-/// each of them, or its silence means nothing.
+/// Subtle bugs that an implementation of the failover protocol could have. The simulation must detect each of them, or
+/// a passing run proves nothing.
 enum Wrong implements Mutation {
-    /// A promise is told, but a restart forgets it.
+    /// A node reports a promise but loses it in a restart.
     PROMISE_NOT_PERSISTED {
         @Override
         public NodeMeta written(NodeMeta meta, Optional<NodeMeta> onDisk) {
@@ -41,7 +41,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// A fenced replica keeps its link, and goes on acking to the master of the epoch before.
+    /// A fenced replica keeps its link and continues to ack to the master of the previous epoch.
     ACK_AFTER_PROMISE {
         @Override
         public boolean carriesOut(Effect effect, List<Effect> all) {
@@ -51,7 +51,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// A replica that has merely been told to follow counts as if it held that epoch's history.
+    /// A replica that was merely ordered to follow in an epoch counts as holding that epoch's data.
     CONTACT_EPOCH {
         @Override
         public NodeStatus told(NodeStatus status, SetIntent intent) {
@@ -66,8 +66,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// A replica that has stopped tells the epoch of its link, in the role of a fenced node: as the master of that
-    /// epoch would.
+    /// A replica that is shutting down reports the fenced role with its link's epoch, as that epoch's master would.
     STOPPED_REPLICA_TELLS_ITS_EPOCH {
         @Override
         public NodeStatus told(NodeStatus status, SetIntent intent) {
@@ -83,7 +82,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// One voter fewer than `W` commits a write.
+    /// A write commits with only `W - 1` voters.
     WRITE_QUORUM_OFF_BY_ONE {
         @Override
         public Action done(Action action, SetIntent intent) {
@@ -105,7 +104,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// One promise fewer than `N - W + 1` elects.
+    /// An election succeeds with one promise fewer than `N - W + 1`.
     ELECTION_QUORUM_OFF_BY_ONE {
         @Override
         public ClusterView seen(ClusterView view) {
@@ -152,7 +151,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// A node that comes back with an empty disk votes and acks in the place of the one that it forgot.
+    /// A node that returns with an empty disk votes and acks under the id of its lost disk.
     NEW_DISK_VOTES_FOR_THE_OLD {
         @Override
         public Optional<String> idOfNewDisk(Optional<String> idOfTheDiskBefore) {
@@ -160,7 +159,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// An election that finds an unfinished change of voters asks the group before it only.
+    /// During an unfinished change of voters, an election needs a quorum of the old voters only.
     NO_JOINT_QUORUM {
         @Override
         public ClusterView seen(ClusterView view) {
@@ -175,7 +174,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// The new voters count from the moment that they are written down.
+    /// The new voters take effect as soon as they are saved in the record.
     CHANGE_DONE_BEFORE_ITS_MARKER_IS_COMMITTED {
         @Override
         public Action done(Action action, SetIntent intent) {
@@ -187,7 +186,7 @@ enum Wrong implements Mutation {
         }
     },
 
-    /// The target is written over whatever the record says by now.
+    /// The promotion target is saved even if the record has changed in the meantime.
     TARGET_WITHOUT_COMPARE_AND_SWAP {
         @Override
         public boolean comparesVersions(SetRecord next) {

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Events as a real API server keeps them, and as `kubectl describe` looks for them.
+/// Checks the Events that a real API server stores, queried the way `kubectl describe` does.
 final class EventRecorderIT {
     private static final String NAMESPACE = "told";
     private static final Instant NOON = Instant.parse("2026-11-25T12:00:00Z");
 
-    /// Longer than an operator has: what is written is looked at here, and not how soon.
+    /// Longer than the operator's flush timeout: these tests check the content of Events, not their latency.
     private static final Duration LAST_WORDS = Duration.ofSeconds(30);
 
     @RegisterExtension

@@ -25,7 +25,7 @@ final class MetricsPageTest {
 
     private final PrometheusMeterRegistry registry = withEveryMetric();
 
-    /// Many appear only with their first value.
+    /// Records a value for every metric, because many are registered only on first use.
     private static PrometheusMeterRegistry withEveryMetric() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         OperatorMetrics metrics = new OperatorMetrics(registry);

@@ -24,7 +24,7 @@ final class ManagedCasTest {
         return BEGIN.plus(Duration.ofDays(day));
     }
 
-    /// As an operator that has only the Secrets to go by.
+    /// Reconciles the certificates on the given day, like an operator whose only state is the Secrets.
     private Credentials lookOn(int day, List<String> names) throws InvalidTlsSecretException {
         authorities =
                 ManagedCas.read("ca", authorities.at(day(day), "cache", RANDOM).files());

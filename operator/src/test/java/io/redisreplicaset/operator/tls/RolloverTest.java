@@ -78,17 +78,17 @@ final class RolloverTest {
         assertGives(next(showing, foreign, having(showing), having(showing)), foreign);
     }
 
-    /// A step is planned from the Secret and the nodes alone, so any may be the last of an operator.
+    /// Each step is planned from the Secret and the nodes alone, so the operator may restart after any step.
     @Test
     void nodes_trust_each_other_in_every_order_in_which_operators_give_files_and_kubelets_bring_them() {
         assertThat(explore(new Files(old, old, old), new HashSet<>()))
                 .containsExactly(new Files(foreign, foreign, foreign));
     }
 
-    /// What the Secret holds, and what each of two nodes has read.
+    /// The credentials in the Secret, and those that each of two nodes has loaded.
     private record Files(Credentials given, Credentials first, Credentials second) {}
 
-    /// @return the states from which nothing leads on
+    /// @return the reachable terminal states
     private Set<Files> explore(Files now, Set<Files> seen) {
         Set<Files> ends = new HashSet<>();
         if (!seen.add(now)) {

@@ -21,7 +21,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// A CA of somebody else than the operator.
+/// A test CA that the operator does not manage.
 public final class TestCertificates {
     static final SecureRandom RANDOM = new SecureRandom();
 
@@ -33,7 +33,7 @@ public final class TestCertificates {
         this.authority = CertificateAuthority.create("theirs", now, Duration.ofDays(1_000), RANDOM);
     }
 
-    /// Another one each time, for 90 days.
+    /// Issues a new certificate that is valid for 90 days.
     public Credentials issue() {
         return issue("cache");
     }
@@ -42,7 +42,7 @@ public final class TestCertificates {
         return authority.issue("cache", List.of(host), now, Duration.ofDays(90), RANDOM);
     }
 
-    /// With a key of this kind, for this purpose alone.
+    /// Issues a certificate with the given key algorithm and a single extended key usage.
     Credentials issue(String algorithm, KeyPurposeId purpose)
             throws GeneralSecurityException, IOException, OperatorCreationException {
         KeyPair keys = KeyPairGenerator.getInstance(algorithm).generateKeyPair();

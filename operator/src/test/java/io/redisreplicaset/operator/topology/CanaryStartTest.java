@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Who finds out that a configuration is refused.
+/// A new set with a custom configuration starts one canary node first, to detect an invalid configuration.
 final class CanaryStartTest {
     private final SetSketch set = configured();
 
@@ -91,7 +91,7 @@ final class CanaryStartTest {
         assertThat(created(running)).containsExactly("cache-2");
     }
 
-    /// Its pod mounts a Secret that does not exist, for example.
+    /// For example, the node's pod mounts a Secret that does not exist.
     @Test
     void a_node_without_an_address_is_replaced_when_the_specification_is_corrected() {
         SetSketch set = SetSketch.justMade(3).with(1, node -> node.silent().address = Optional.empty());
@@ -102,7 +102,7 @@ final class CanaryStartTest {
         assertThat(deleted(set)).containsExactly("cache-1");
     }
 
-    /// It asked for more memory than there is, or for an image that nobody has.
+    /// For example, the pod requested more memory than is available, or an image that does not exist.
     @Test
     void a_node_that_never_ran_is_made_anew_from_a_specification_that_was_mended() {
         SetSketch set = SetSketch.justMade(3);

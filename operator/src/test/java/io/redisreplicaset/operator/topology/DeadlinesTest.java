@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// What the times must be to one another, whatever each of them is.
+/// Checks the relations that must hold between the timeouts, whatever their values.
 final class DeadlinesTest {
     @Test
     void a_command_is_over_before_it_is_tried_again() {

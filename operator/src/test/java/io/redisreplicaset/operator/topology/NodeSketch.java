@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// One node as a test wants it seen. It begins as a node of a set that runs well; a test changes what it is about.
+/// A mutable fixture for one observed node. It starts healthy, and a test changes only the relevant fields.
 public final class NodeSketch {
     public final String name;
     public String disk;
@@ -67,14 +67,14 @@ public final class NodeSketch {
         offset = 0;
     }
 
-    /// Its disk takes nothing any more.
+    /// Makes the node's disk reject all writes.
     public NodeSketch onReadOnlyDisk() {
         canPromise = false;
         diskError = "Read-only file system";
         return this;
     }
 
-    /// It was promoted in that epoch, and its marker is committed.
+    /// Makes the node the master of the given epoch, with its marker committed.
     public NodeSketch asMaster(long itsEpoch, VoterGroup group) {
         return asMasterOf(itsEpoch, group);
     }
@@ -103,7 +103,7 @@ public final class NodeSketch {
         return this;
     }
 
-    /// Data up to there, of the set's own lineage.
+    /// Gives the node data of the set's own lineage, up to the given history epoch and offset.
     public NodeSketch holds(long itsHistoryEpoch, long itsOffset) {
         historyEpoch = itsHistoryEpoch;
         offset = itsOffset;
@@ -112,14 +112,14 @@ public final class NodeSketch {
         return this;
     }
 
-    /// The last marker in its data names these.
+    /// Sets the voters and write quorum of the last marker in the node's data.
     public NodeSketch knows(VoterGroup group) {
         voters = group.voters().stream().map(Voter::nodeId).toList();
         writeQuorum = group.writeQuorum();
         return this;
     }
 
-    /// It promised that epoch to the coordinator of the tests, and is fenced.
+    /// Fences the node with a promise of the given epoch to the test coordinator.
     public NodeSketch promised(long toEpoch) {
         promisedEpoch = toEpoch;
         promisedTo = SetSketch.COORDINATOR;
@@ -133,7 +133,7 @@ public final class NodeSketch {
         return this;
     }
 
-    /// The process was killed and started again: told nothing, proves nothing.
+    /// Simulates a kill and restart: the node has no assigned role and is not intact.
     public NodeSketch startedAgain() {
         answers = true;
         runId = runId + "-again";
@@ -147,7 +147,7 @@ public final class NodeSketch {
         return this;
     }
 
-    /// The name answers for another, empty disk.
+    /// Restarts the node under the same name with a new, empty disk.
     public NodeSketch onNewDisk() {
         startedAgain();
         disk = disk + "b";
@@ -176,21 +176,21 @@ public final class NodeSketch {
         return this;
     }
 
-    /// Its program ends each time it is started.
+    /// Puts the node into a crash loop.
     public NodeSketch refusesToRun(String why) {
         trouble = Optional.of(new NodeFailure(name + " ended with code 1: " + why, true));
         readySince = Optional.empty();
         return silent();
     }
 
-    /// No machine has room for what it asks for.
+    /// Makes the node's pod unschedulable for lack of memory.
     public NodeSketch findsNoHost() {
         trouble = Optional.of(new NodeFailure(name + " finds no host: Insufficient memory", false));
         readySince = Optional.empty();
         return silent();
     }
 
-    /// What this node's monitor says of another one.
+    /// Sets this node's heartbeat report about the given peer.
     public NodeSketch hears(int ordinal, boolean connected, long heardMillis) {
         if (upstream.equals(Optional.of(SetSketch.address(ordinal).toString()))) {
             timing = heardMillis < 0 ? NodeStatus.Timing.NONE : new NodeStatus.Timing(epoch, heardMillis, -1);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Facts and their age: what a [ClusterView] still acts on.
+/// Tests which observations a [ClusterView] considers fresh enough to act on.
 final class ObservationTest {
     @Test
     void unknown_is_not_absent() {

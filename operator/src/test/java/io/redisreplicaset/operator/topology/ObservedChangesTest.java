@@ -219,7 +219,7 @@ final class ObservedChangesTest {
                 .containsExactly("ScaledDown : Scaling from 5 to 3 nodes");
     }
 
-    /// Looks as a coordinator does, and remembers what was said.
+    /// Observes the nodes as a coordinator does, remembers their statuses, and returns the resulting Events.
     private List<String> see(SceneNode... nodes) {
         return see(Scene.of(nodes));
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RollingUpdateTest {
-    /// All nodes are of revision r1, and r2 is wanted and recorded.
+    /// A set whose nodes all run revision r1, with an update to r2 desired and recorded.
     private static SetSketch updating(int nodes) {
         SetSketch set = SetSketch.running(nodes);
         set.revision = "r2";
@@ -78,7 +78,7 @@ final class RollingUpdateTest {
 
     @Test
     void a_new_node_that_can_not_apply_its_masters_writes_halts_the_update_at_once_and_says_why() {
-        // It has copied everything since, and is synced and intact again.
+        // The node has since completed a full sync, and is synced and intact again.
         SetSketch set = updating(3).with(2, node -> {
             node.revision = "r2";
             node.upstreamError = "could not apply 'hset' of its master: unknown command 'HSET'";
@@ -279,7 +279,7 @@ final class RollingUpdateTest {
         assertThat(events(plan(set))).containsExactly(Reason.ROLLING_UPDATE_STARTED);
     }
 
-    /// A larger request of memory fitted on one host and not on the next, and was taken back.
+    /// A larger memory request fitted on one Kubernetes node but not on the next, and was rolled back.
     @Test
     void the_way_back_begins_with_the_node_that_does_not_run() {
         SetSketch set = updating(3).with(2, node -> node.revision = "r2");

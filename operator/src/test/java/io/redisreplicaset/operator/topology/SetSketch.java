@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// A whole view for tests: it begins as a set that runs well or that has just been made, and a test changes what it is
-/// about.
+/// A mutable fixture that builds a `ClusterView`. It starts as a healthy or a newly created set, and a test changes
+/// only the relevant fields.
 public final class SetSketch {
     public static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
     public static final String COORDINATOR = "operator/1";
@@ -31,7 +31,7 @@ public final class SetSketch {
     public TopologyType topology = TopologyType.STAR;
     public boolean persistent = true;
     public StorageKind volumes = StorageKind.VOLUMES;
-    /// Where the set is not persistent.
+    /// The storage kind if the set is not persistent.
     public StorageKind disksOfCache = StorageKind.IN_THE_POD;
     public boolean failoverEnabled = true;
     public String revision = REVISION;
@@ -55,12 +55,12 @@ public final class SetSketch {
         }
     }
 
-    /// Nodes that were started for the first time, and nothing recorded.
+    /// A set whose nodes have started for the first time and whose record is empty.
     public static SetSketch justMade(int count) {
         return new SetSketch(count);
     }
 
-    /// Epoch 1, node 0 is master, all follow it, all vote, and everybody hears everybody.
+    /// A healthy set in epoch 1: node 0 is master, the others replicate from it, and all vote and exchange heartbeats.
     public static SetSketch running(int count) {
         SetSketch set = new SetSketch(count);
         VoterGroup group = set.groupOf(IntStream.range(0, count).toArray());
@@ -111,21 +111,21 @@ public final class SetSketch {
         return this;
     }
 
-    /// One more node, which runs and has no vote.
+    /// Adds a running node that is not a voter.
     public SetSketch joinedBy(int ordinal) {
         nodes.add(new NodeSketch(ordinal));
         allHearAll();
         return this;
     }
 
-    /// One more node, synced, without a vote.
+    /// Adds a synced replica that is not a voter.
     public SetSketch learner(int ordinal) {
         joinedBy(ordinal);
         node(ordinal).asReplicaIn(masterEpoch(), 0);
         return this;
     }
 
-    /// No node of that name exists, and the others were told to forget it.
+    /// Removes the node from the set and from the peer lists of the other nodes.
     public SetSketch without(int ordinal) {
         nodes.removeIf(node -> node.name.equals(name(ordinal)));
         nodes.forEach(node -> node.peers.removeIf(peer -> peer.name().equals(name(ordinal))));
@@ -164,7 +164,7 @@ public final class SetSketch {
         return record.master().map(MasterRecord::epoch).orElse(0L);
     }
 
-    /// Epochs up to this one were reserved, and came to nothing.
+    /// Marks the epochs up to this one as reserved by aborted attempts.
     public SetSketch reserved(long epoch) {
         Attempt attempt = attempt(epoch, FailoverKind.FAILOVER, FailoverStage.FENCING);
         record = record.withAttempt(Optional.of(attempt)).withAttempt(Optional.empty());
@@ -205,7 +205,7 @@ public final class SetSketch {
                 isRestored);
     }
 
-    /// The master's Service has led there for so long.
+    /// Makes the master Service point to `node`, as of `age` ago.
     public SetSketch clientsLedTo(String node, Duration age) {
         endpoint = Optional.of(new MasterEndpoint(node, now.minus(age)));
         return this;

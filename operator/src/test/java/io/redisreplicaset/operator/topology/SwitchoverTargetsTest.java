@@ -83,7 +83,7 @@ final class SwitchoverTargetsTest {
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
 
         set.node(3).diskError = "";
-        // Better than none, where the master has to go.
+        // A node with a replication error is the last resort if the master must be replaced.
         set.node(3).upstreamError = "could not apply 'hset' of its master";
         assertThat(SwitchoverTargets.best(set.view())).contains(set.voter(2));
     }

@@ -229,7 +229,7 @@ final class TopologyPlannerTest {
         assertThat(actions(plan(set), Action.RouteClients.class)).hasSize(1);
     }
 
-    // ------------------------------------------------------------------ wishes
+    // ------------------------------------------------------------------ epoch change requests
 
     @Test
     void a_node_that_promised_an_epoch_without_a_master_is_freed_by_a_later_one() {
@@ -329,7 +329,7 @@ final class TopologyPlannerTest {
         assertThat(actions(plan(set), Action.DeleteNode.class)).isEmpty();
     }
 
-    // ------------------------------------------------------------------ care
+    // ------------------------------------------------------------------ suspected or missing master
 
     @Test
     void nobody_is_taken_from_a_suspected_master() {

@@ -129,7 +129,7 @@ final class UpstreamsTest {
         assertThat(upstreams(set)).containsEntry("cache-2", "cache-1");
     }
 
-    /// Node 2 went around node 1, which is back, and has the stream from the master.
+    /// A chain in which node 2 bypassed node 1 and still replicates from the master, although node 1 is back.
     private static SetSketch goneAround() {
         return SetSketch.running(3).chain();
     }

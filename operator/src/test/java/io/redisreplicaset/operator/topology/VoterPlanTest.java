@@ -16,7 +16,7 @@ final class VoterPlanTest {
                 .toList();
     }
 
-    /// A synced node on a new disk under that name.
+    /// Replaces the node with a synced replica of the same name on a new disk.
     private static void isReplaced(SetSketch set, int ordinal) {
         set.node(ordinal).onNewDisk().asReplicaIn(1, 0);
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Compares what clients were told with what the set holds in the end. Pure.
+/// Compares the replies that clients received with the set's final data. Pure.
 final class Checker {
     private static final Set<Verb> OF_ELEMENTS = EnumSet.of(Verb.ADD, Verb.REMOVE);
     private static final Set<Verb> OF_QUEUES = EnumSet.of(Verb.PUSH, Verb.POP);
@@ -25,8 +25,8 @@ final class Checker {
     private final Masterships masterships;
     private final boolean mayForget;
 
-    /// @param mayForget a change of master may cost acknowledged writes; then replies are compared only within one
-    /// mastership, and notices are not checked
+    /// @param mayForget whether a failover may lose acknowledged writes; if so, replies are compared only within
+    ///     one epoch, and pub/sub messages and keyspace events are not checked
     Checker(List<Operation> history, List<Notice> notices, Masterships masterships, boolean mayForget) {
         this.history = List.copyOf(history);
         this.notices = List.copyOf(notices);
@@ -53,7 +53,7 @@ final class Checker {
             inErasAndObjects(kind).forEach(together -> found.addAll(GrowthCheck.check(together)));
         }
         for (List<Operation> together : inErasAndObjects(OF_QUEUES)) {
-            // What is left says nothing about an era that was taken back in part.
+            // The final queue proves nothing about an epoch whose writes were partly lost.
             String queue = together.getFirst().object();
             List<Long> rest = mayForget ? List.of() : content.queues().getOrDefault(queue, List.of());
             found.addAll(QueueCheck.order(together, rest));
@@ -68,7 +68,7 @@ final class Checker {
         return last == 0 ? List.of() : List.of(Violation.of(Kind.TORN, name + " is " + last + ", not 0"));
     }
 
-    /// A replica that follows must hold what its master holds.
+    /// Checks that a replica holds the same data as its master.
     static List<Violation> compare(String replica, Content its, Content masters) {
         List<String> differences = its.differencesFrom(masters);
         return differences.isEmpty()
@@ -92,14 +92,15 @@ final class Checker {
                 .values();
     }
 
-    /// Operations of one era see one another. A read counts only where the present master answered it.
+    /// Returns the group within which operations must see each other's effects: the epoch if a failover may lose
+    /// writes, otherwise 0. Empty excludes the operation, such as a read that the current master did not serve.
     private OptionalLong era(Operation operation) {
         OptionalLong epoch = operation.contact().isWithMaster() ? masterships.during(operation) : OptionalLong.empty();
         boolean isForAll = !mayForget && (epoch.isPresent() || !operation.verb().isRead());
         return isForAll ? OptionalLong.of(0) : epoch;
     }
 
-    /// How often each kind was found, in words.
+    /// Formats the number of violations of each kind.
     static String count(List<Violation> violations) {
         Map<Kind, Long> counts = violations.stream()
                 .collect(Collectors.groupingBy(Violation::kind, TreeMap::new, Collectors.counting()));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A checker that cannot fail proves nothing: each way in which a set may lie is told to it here.
+/// Feeds the checker a history for each kind of violation, to prove that it can fail.
 final class CheckerTest {
     private final HandMadeHistory history = new HandMadeHistory();
 

@@ -9,18 +9,17 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One application: a connection, one operation at a time, and a new connection when the old one is of no use.
+/// One workload client. It runs one operation at a time, and reconnects when its connection is unusable.
 final class Client {
     private static final int PAUSE_AFTER_FAILURE_MILLIS = 20;
 
-    /// How it finds the set.
+    /// How a client chooses its data node.
     enum Way {
-        /// Through the port that leads to the master.
+        /// Connects through the master's port or Service.
         FRONT,
-        /// To whoever was master when it connected, and it stays as long as the connection lasts, whatever happens
-        /// there.
+        /// Connects directly to the current master, and keeps the connection even if that node's role changes.
         OLD_CONNECTION,
-        /// Always to the same node.
+        /// Always connects to the same node.
         ONE_NODE
     }
 
@@ -31,7 +30,7 @@ final class Client {
     private final Masterships masterships;
     private final Work work;
     private final int pauseMicros;
-    /// Of this client's thread, until it has ended.
+    /// Confined to this client's thread until that thread has ended.
     private final List<Operation> history = new ArrayList<>();
     private final Thread thread;
     private volatile boolean ends;
@@ -55,12 +54,12 @@ final class Client {
         thread.start();
     }
 
-    /// Ends it after its present operation.
+    /// Stops the client after its current operation.
     void end() {
         ends = true;
     }
 
-    /// What it did, once it has ended.
+    /// Waits for the client to stop, and returns its operations.
     List<Operation> history() throws InterruptedException {
         thread.join();
         if (crash != null) {
@@ -95,7 +94,7 @@ final class Client {
         history.add(done);
         switch (done.outcome()) {
             case OK -> TimeUnit.MICROSECONDS.sleep(pauseMicros);
-            // A reply that still comes would be taken for that of the next command.
+            // A late reply would be mistaken for the reply to the next command.
             case UNKNOWN -> disconnect();
             case FAILED -> {
                 if (way != Way.ONE_NODE && !done.verb().canComeToNothing()) {

@@ -20,15 +20,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
-/// A set on the cluster of `config/cluster/up`, looked after by the operator that `make cluster` installs there.
-/// Clients come through the Service, and to the pods' own addresses.
+/// A set on the cluster of `config/cluster/up`, managed by the operator that `make cluster` installs. Clients connect
+/// through the Service and directly to pod IPs.
 final class ClusterSystem implements SystemUnderTest {
     private static final String NAMESPACE = "default";
     private static final String OPERATOR_NAMESPACE = "redisreplicaset-system";
     private static final int PORT = 6379;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /// The operator hears of a change at once; a status from before it may still be there for a moment.
+    /// How long the status may be stale after a spec change, although the operator is notified immediately.
     private static final Duration SETTLED = Duration.ofSeconds(1);
 
     private final KubernetesClient client = new KubernetesClientBuilder().build();
@@ -72,7 +72,7 @@ final class ClusterSystem implements SystemUnderTest {
         Shell.run("kubectl", "--namespace", NAMESPACE, "apply", "--filename", file.toString());
     }
 
-    // ------------------------------------------------------------------ what clients see
+    // ------------------------------------------------------------------ client access
 
     @Override
     public synchronized List<String> nodes() {
@@ -112,7 +112,7 @@ final class ClusterSystem implements SystemUnderTest {
                     StandardCharsets.UTF_8)));
         }
         NodeConnection connection = NodeConnection.open(host, PORT, Optional.empty(), PATIENCE);
-        // As an application does: the login of nodes and operators does not go through a Service.
+        // Authenticate as an application: the internal login of nodes and operators does not work through a Service.
         if (connection.call(PATIENCE, List.of("AUTH", password.get())) instanceof RespReply.Failure(String refused)) {
             connection.close();
             throw new IOException(host + " refuses the applications' password: " + refused);
@@ -124,7 +124,7 @@ final class ClusterSystem implements SystemUnderTest {
         String ask();
     }
 
-    /// An API server that does not answer is one of the faults.
+    /// Converts a failed API request into an `IOException`, because an API server outage is an injected fault.
     private static String asked(Question question) throws IOException {
         try {
             return String.valueOf(question.ask());
@@ -141,7 +141,7 @@ final class ClusterSystem implements SystemUnderTest {
         return Info.of(connection, "replicaset").answerer();
     }
 
-    // ------------------------------------------------------------------ what it shows of itself
+    // ------------------------------------------------------------------ status
 
     private Optional<Picture> picture() {
         try {
@@ -186,7 +186,7 @@ final class ClusterSystem implements SystemUnderTest {
         return picture().map(Picture::words).orElse("nobody knows it") + "; see kubectl describe rrs " + wanted.name();
     }
 
-    // ------------------------------------------------------------------ what is done to it
+    // ------------------------------------------------------------------ fault injection
 
     @Override
     public boolean bears(Fault fault) {
@@ -238,12 +238,12 @@ final class ClusterSystem implements SystemUnderTest {
                     DISK_FULL,
                     DISK_READ_ONLY,
                     DISK_SLOW -> {
-                // The kubelet starts what has ended.
+                // The kubelet restarts terminated containers.
             }
         }
     }
 
-    /// To the main process of the pod, from outside.
+    /// Sends a signal to the main process of each pod, from outside the pod.
     private static void signal(String signal, List<String> pods) throws IOException {
         for (String pod : pods) {
             signal(signal, pod, NAMESPACE);

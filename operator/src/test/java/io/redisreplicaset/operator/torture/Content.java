@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What one node holds when all is over. Lists and numbers are called as in [Operation#object].
+/// One node's data at the end of a trial. The string keys of the maps are the names in [Operation#object].
 ///
-/// @param elements those of each home, sorted by number, save where the node itself keeps an order
-/// @param lists the elements of each [GrowingList] in their order
-/// @param queues what is left in each queue, in its order
-/// @param registers the element that each register holds; 0 where it was never set
+/// @param elements the elements of each container, sorted by number unless the data type is ordered
+/// @param lists the elements of each [GrowingList], in order
+/// @param queues the remaining elements of each queue, in order
+/// @param registers the element in each register; 0 if it was never set
 /// @param counters the value of each [Counter], and of [BusyClients#UNFINISHED_SCRIPTS]
 record Content(
         Map<Home, List<Element>> elements,
@@ -19,7 +19,7 @@ record Content(
         Map<String, List<Long>> queues,
         Map<String, Long> registers,
         Map<String, Long> counters) {
-    /// @param value what is stored with it: its own number, unless something went wrong
+    /// @param value the stored value or score, which equals `number` unless the data is corrupt
     record Element(long number, long value) {
         static Element of(long number) {
             return new Element(number, number);
@@ -34,7 +34,7 @@ record Content(
         counters = Map.copyOf(counters);
     }
 
-    /// What this replica holds otherwise than its master, in words.
+    /// Describes how this replica's data differs from its master's.
     List<String> differencesFrom(Content master) {
         List<String> differences = new ArrayList<>();
         elements.forEach((home, own) -> {

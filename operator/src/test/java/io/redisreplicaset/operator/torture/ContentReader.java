@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Reads all that the clients may have written from one node, in parts: no reply is long.
+/// Reads all workload data from one node, in batches that keep the replies small.
 final class ContentReader {
     private static final int AT_ONCE = 1_000;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -23,7 +23,7 @@ final class ContentReader {
         this.connection = connection;
     }
 
-    /// @param keys the elements that anybody ever added as keys of their own
+    /// @param keys all elements that clients tried to add as individual keys
     Content read(List<Long> keys) throws IOException {
         Map<Home, List<Element>> elements = Map.of(
                 Home.KEYS, keys(keys),
@@ -69,9 +69,9 @@ final class ContentReader {
         return elements(there);
     }
 
-    /// A scan may tell an element twice.
+    /// Scans a set or hash, and drops the duplicates that a scan may return.
     ///
-    /// @param width how many words it tells for each
+    /// @param width the number of reply items per element
     private List<Element> scan(String command, String key, int width) throws IOException {
         Map<Long, Long> there = new TreeMap<>();
         String cursor = "0";
@@ -147,7 +147,7 @@ final class ContentReader {
         return numbers;
     }
 
-    /// 0 for what is not there.
+    /// Parses a reply as a number. A null reply counts as 0.
     private static long number(RespReply reply) throws IOException {
         return reply instanceof RespReply.Absent ? 0 : Long.parseLong(text(reply));
     }

@@ -2,25 +2,25 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.List;
 
-/// A number that is only ever increased by one, in each data type that has such numbers.
+/// A counter that is only incremented by one, for each data type with an increment command.
 enum Counter {
     KEY("counter"),
-    /// In the hash that holds elements too.
+    /// A field of the hash that also holds elements.
     HASH_FIELD("count in hash"),
-    /// Of a member of the sorted set that holds elements too.
+    /// The score of a member of the sorted set that also holds elements.
     SCORE("count in sorted-set");
 
-    /// Elements are called by numbers, so no element has this name.
+    /// The counter's field or member name. Element names are numeric, so they cannot collide with it.
     static final String NAME = "count";
 
-    /// What an [Operation] calls it.
+    /// The counter's name in an [Operation].
     final String object;
 
     Counter(String object) {
         this.object = object;
     }
 
-    /// The reply is the value afterwards.
+    /// The increment command, which replies with the new value.
     List<String> increasing() {
         return switch (this) {
             case KEY -> List.of("INCR", object);

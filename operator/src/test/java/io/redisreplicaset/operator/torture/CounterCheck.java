@@ -6,12 +6,12 @@ import io.redisreplicaset.operator.torture.Violation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Counters: at least what was acknowledged, at most what was asked for. Pure.
+/// Checks that a counter lies between the numbers of acknowledged and of possibly executed increments. Pure.
 final class CounterCheck {
     private CounterCheck() {}
 
-    /// @param counts those of this counter
-    /// @param last what it holds
+    /// @param counts the operations on this counter
+    /// @param last the counter's final value
     static List<Violation> check(String name, List<Operation> counts, long last) {
         List<Operation> answered =
                 counts.stream().filter(op -> op.isOk(Verb.COUNT)).toList();
@@ -25,7 +25,7 @@ final class CounterCheck {
                     name + " holds " + last + ", and " + answered.size() + " increments were acknowledged, " + unknown
                             + " have an unknown outcome"));
         }
-        // Which of them are missing nobody can say: the last ones stand for them.
+        // The lost increments cannot be identified, so the last ones are reported.
         long missing = answered.size() - last;
         for (int at = answered.size() - 1; at >= answered.size() - missing; at--) {
             found.add(Violation.of(

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Single elements: each is added once, and some are removed again by the client that added them. Pure.
+/// Checks individual elements. Each is added once, and some are removed by the client that added them. Pure.
 final class ElementCheck {
     private ElementCheck() {}
 
-    /// @param operations those on elements of this home
-    /// @param there what it holds
+    /// @param operations the operations on this container's elements
+    /// @param there the container's final elements
     static List<Violation> check(Home home, List<Operation> operations, List<Element> there) {
         List<Violation> found = new ArrayList<>();
         Map<Long, Operation> additions = byElement(operations, Verb.ADD);
@@ -55,7 +55,7 @@ final class ElementCheck {
         }
     }
 
-    /// @param removed its `place` is the number of elements that the reply said were removed
+    /// @param removed the removal, whose reply value is the number of elements removed
     private static void judgeRemoved(Operation added, Operation removed, boolean isThere, List<Violation> found) {
         boolean wasAnswered = removed.outcome() == Outcome.OK;
         if (wasAnswered && removed.place() == 0) {
@@ -67,7 +67,7 @@ final class ElementCheck {
         }
     }
 
-    /// A sorted set tells its members in the order of their scores.
+    /// Checks that the sorted set returned its members in score order.
     private static List<Violation> order(Map<Long, Operation> additions, List<Element> there) {
         List<Violation> found = new ArrayList<>();
         for (int at = 1; at < there.size(); at++) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Violations in words: what was done, by whom, when, who answered, and what was going on. Pure.
+/// Formats violations with the operation, client, time, responding node and preceding fault. Pure.
 final class Explanation {
-    /// Of each kind: more of the same say nothing new.
+    /// The maximum number of violations printed per kind; more would only be repetitive.
     private static final int MAX_OF_A_KIND = 5;
 
     private final long start;
@@ -64,7 +64,7 @@ final class Explanation {
         return String.format(Locale.ROOT, "%.3f", (at - start) / 1e9);
     }
 
-    /// The last fault that had begun.
+    /// Describes the last fault that began before the operation ended.
     private String meanwhile(Operation operation) {
         return strikes.stream()
                 .filter(strike -> strike.began() <= operation.ended())

@@ -2,51 +2,51 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.Locale;
 
-/// What can be done to a set.
+/// The faults and planned changes that a schedule can apply to a set.
 enum Fault {
     /// kill -9.
     KILL(Need.NOTHING, false),
-    /// SIGSTOP, and SIGCONT in the end.
+    /// SIGSTOP, then SIGCONT when the fault ends.
     FREEZE(Need.NOTHING, true),
-    /// The pod is deleted, and comes again.
+    /// Deletes the pod, which is then recreated.
     DELETE(Need.CLUSTER, false),
-    /// No packet between the node and its set, coordinator included; clients still reach it.
+    /// Partitions the node from its peers and the coordinator. Clients still reach it.
     CUT_OFF(Need.LINKS, true),
-    /// The others hear nothing of it, and it hears them.
+    /// A one-way partition that drops packets from the node to its peers and the coordinator.
     CUT_OUTWARD(Need.LINKS, true),
-    /// It hears nothing of the others, and they hear it.
+    /// A one-way partition that drops packets from the peers and the coordinator to the node.
     CUT_INWARD(Need.LINKS, true),
-    /// Nothing between it and the coordinator.
+    /// Partitions the node from the coordinator only.
     CUT_FROM_COORDINATOR(Need.LINKS, true),
     DISK_FULL(Need.DISKS, true),
     DISK_READ_ONLY(Need.DISKS, true),
-    /// Every write and fsync waits for most of the time.
+    /// Blocks disk writes and fsync for most of the fault's duration.
     DISK_SLOW(Need.DISKS, true),
-    /// kill -9; it is started again in the end.
+    /// kill -9 of the coordinator, which is restarted when the fault ends.
     KILL_COORDINATOR(Need.NOTHING, true),
     FREEZE_COORDINATOR(Need.NOTHING, true),
-    /// The API server: SIGSTOP, and SIGCONT in the end.
+    /// SIGSTOP to the API server, then SIGCONT when the fault ends.
     FREEZE_API(Need.CLUSTER, true),
-    /// A changed configuration: each node is replaced.
+    /// Changes the configuration, which causes a rolling update.
     ROLL_OUT(Need.NOTHING, false),
-    /// Two nodes more, and away with them in the end.
+    /// Scales up by two nodes, and back down when the fault ends.
     SCALE(Need.NOTHING, true),
-    /// Star to Chain, and back in the end.
+    /// Changes the topology from Star to Chain, and back when the fault ends.
     CHAIN(Need.NOTHING, true),
-    /// The node that is hit becomes master by plan.
+    /// Requests a switchover to the target node.
     SWITCH_OVER(Need.NOTHING, false),
     /// A script that only reads, and runs for as long as the fault lasts.
     LONG_SCRIPT(Need.NOTHING, true),
-    /// The same on the master, with a write at its beginning and at its end.
+    /// A script on the master that runs for as long as the fault lasts, and writes at its start and end.
     LONG_WRITING_SCRIPT(Need.NOTHING, true),
     /// A script that only reads and never returns. Its client retries it for as long as the fault lasts.
     ENDLESS_SCRIPT(Need.NOTHING, true),
-    /// The same after a write, on each master in turn.
+    /// A script that writes and then never returns. Its client retries it on each new master.
     ENDLESS_WRITING_SCRIPT(Need.NOTHING, true),
     /// `CLIENT PAUSE … WRITE` on a replica: it answers, and does not apply the replication stream.
     STALL(Need.NOTHING, true);
 
-    /// What a fault takes that not every machine has.
+    /// A capability that a fault requires and that not every machine has.
     enum Need {
         NOTHING(""),
         LINKS("links cut"),
@@ -76,12 +76,12 @@ enum Fault {
         return need;
     }
 
-    /// It has an end that something is done at.
+    /// Whether the fault has a duration, after which it is reverted.
     boolean lasts() {
         return lasts;
     }
 
-    /// Something that users do. It may cost nothing.
+    /// Whether this is a planned change by a user, which must not lose any write.
     boolean isPlanned() {
         return this == ROLL_OUT || this == SCALE || this == CHAIN || this == SWITCH_OVER;
     }
@@ -112,7 +112,7 @@ enum Fault {
         return this == LONG_WRITING_SCRIPT || this == ENDLESS_WRITING_SCRIPT;
     }
 
-    /// As it stands in a schedule.
+    /// The fault's name in the text form of a schedule.
     String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -3,13 +3,13 @@ package io.redisreplicaset.operator.torture;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A list that only grows, so that the reply to a write tells the place of its element for ever.
+/// An append-only list, so the reply to a write gives the permanent position of its element.
 enum GrowingList {
-    /// The bytes of one string.
+    /// A list stored in one string with APPEND.
     STRING("growing-string"),
     LIST("growing-list");
 
-    /// In a string each element is a number that is always as long, so that a length tells a place.
+    /// Elements in the string have a fixed width, so that its length gives a position.
     private static final int ELEMENT_CHARS = 12;
 
     final String key;
@@ -18,7 +18,7 @@ enum GrowingList {
         this.key = key;
     }
 
-    /// What one element adds to the length that the node tells.
+    /// The amount by which one element increases STRLEN or LLEN.
     int unit() {
         return this == STRING ? ELEMENT_CHARS : 1;
     }
@@ -34,15 +34,15 @@ enum GrowingList {
         return List.of(this == STRING ? "STRLEN" : "LLEN", key);
     }
 
-    /// @param from the first place wanted, from 0 up
-    /// @param count how many elements
+    /// @param from the zero-based index of the first element
+    /// @param count the number of elements
     List<String> reading(int from, int count) {
         String first = String.valueOf(from * unit());
         String last = String.valueOf((from + count) * unit() - 1);
         return List.of(this == STRING ? "GETRANGE" : "LRANGE", key, first, last);
     }
 
-    /// The elements in a string that [#reading] was answered with.
+    /// Splits the string reply to [#reading] into elements.
     static List<Long> split(String text) {
         return IntStream.iterate(0, at -> at < text.length(), at -> at + ELEMENT_CHARS)
                 .mapToObj(at -> Long.valueOf(text.substring(at, Math.min(text.length(), at + ELEMENT_CHARS))))

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// A list or a counter that only grows, seen through its replies: whoever began after an answer is told more than it,
-/// and a read at least as much. Pure.
+/// Checks that the replies for an append-only list or a counter are monotonic: a write that starts after a reply must
+/// return a greater value, and a read at least the same value. Pure.
 final class GrowthCheck {
     private GrowthCheck() {}
 
-    /// @param answered writes and reads of one object that all have a place, and none of which may have been taken back
+    /// @param answered the successful writes and reads of one object, none of which is allowed to be rolled back
     static List<Violation> check(List<Operation> answered) {
         List<Operation> byEnd = new ArrayList<>(answered);
         byEnd.sort(Comparator.comparingLong(Operation::ended));
@@ -31,7 +31,7 @@ final class GrowthCheck {
         return found;
     }
 
-    /// @param max what had been told before it began
+    /// @param max the operation with the highest reply among those that ended before `operation` began
     private static void judge(Operation operation, Operation max, List<Violation> found) {
         if (operation.verb().isRead() && operation.place() < max.place()) {
             found.add(Violation.of(

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A history written by hand, one operation after the other unless it says otherwise. `cache-0` is master all the time.
+/// Builds a history for checker tests. By default, operations are sequential and `cache-0` is the master.
 final class HandMadeHistory {
-    /// All that a history does is done to one object; a single element is a key of its own unless it says otherwise.
+    /// The object on which all operations act. By default, each element is an individual key.
     private static final String OBJECT = Home.KEYS.key;
 
     private final List<Operation> operations = new ArrayList<>();
@@ -24,7 +24,7 @@ final class HandMadeHistory {
         masterships.add(0, new Look("cache-0", 1, 1));
     }
 
-    /// What follows is done to elements of this home.
+    /// Directs the following operations to the given container.
     HandMadeHistory in(Home home) {
         object = home.key;
         return this;
@@ -50,7 +50,7 @@ final class HandMadeHistory {
         return during(now, now + 10, verb, element, place, outcome, node);
     }
 
-    /// Beside the one before it.
+    /// Adds a successful operation that is concurrent with the previous one.
     HandMadeHistory okAtTheSameTime(Verb verb, long element, long place) {
         return during(now - 15, now - 5, verb, element, place, Outcome.OK, "cache-0");
     }
@@ -80,7 +80,7 @@ final class HandMadeHistory {
         return check(content, false);
     }
 
-    /// Where a change of master may cost writes.
+    /// Checks the history as for durability Async, in which a failover may lose writes.
     List<Violation> checkedAgainstAsync(Content content) {
         return check(content, true);
     }

@@ -2,12 +2,12 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.List;
 
-/// Where single elements are kept: one way for each data type that can hold them.
+/// The containers in which the workload stores individual elements, one for each suitable data type.
 enum Home {
-    /// Each element is a key of its own, and this is how its name begins.
+    /// Each element is a separate key with this prefix.
     KEYS("element:"),
-    /// All elements of this type and the next ones are in one key, so that it grows through each form that a node has
-    /// for the type.
+    /// This container and the following ones keep all elements in one key, so that it grows through every encoding
+    /// of its data type.
     SET("set"),
     SORTED_SET("sorted-set"),
     HASH("hash"),
@@ -26,7 +26,7 @@ enum Home {
         this.key = key;
     }
 
-    /// Adds an element with itself as its value or score: what holds another one has been mixed up.
+    /// The command that adds an element. Its value or score is its own number, so any other value reveals a mix-up.
     List<String> adding(long element) {
         String word = String.valueOf(element);
         return switch (this) {
@@ -38,7 +38,7 @@ enum Home {
         };
     }
 
-    /// The reply is the number of elements that were there to be removed.
+    /// The command that removes an element. It replies with the number of elements removed.
     List<String> removing(long element) {
         String word = String.valueOf(element);
         return switch (this) {

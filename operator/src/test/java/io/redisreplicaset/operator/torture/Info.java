@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// One section of what INFO tells.
+/// One section of an INFO reply.
 record Info(String lines) {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -19,14 +19,14 @@ record Info(String lines) {
         throw new IOException("INFO was answered with " + reply);
     }
 
-    /// What a node of a set says of itself in the section `replicaset`.
+    /// Parses the node's name, role and epoch from the `replicaset` section.
     Answerer answerer() {
         String epoch = value("epoch");
         return new Answerer(
                 value("node_name"), value("set_role").equals("master"), epoch.isEmpty() ? 0 : Long.parseLong(epoch));
     }
 
-    /// Empty where it has no such line.
+    /// Returns a field's value, or an empty string if the field is missing.
     String value(String name) {
         return lines.lines()
                 .filter(line -> line.startsWith(name + ":"))

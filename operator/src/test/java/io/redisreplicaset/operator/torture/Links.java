@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The links between the processes of one set, all on the loopback address of a network of their own, and how they are
-/// cut: by nftables, in each direction by itself.
+/// Partitions the processes of one set with nftables, separately for each direction. All of them use the loopback
+/// address of a private network namespace.
 ///
-/// Each party runs under a group of its own. The first packet of a connection shows the group of who opens it and the
-/// port of who is called; the connection keeps both as its mark. So each later packet tells its sender: the one who
-/// called where it goes the connection's way, the one who was called where it comes back. Clients have no group of
-/// these, and are never cut.
+/// Each process runs under its own group id. A connection's first packet identifies the initiator by group id and the
+/// listener by port, and both are stored in the conntrack mark. The mark and the conntrack direction then identify the
+/// sender of every later packet. Clients run under none of these groups, and are never partitioned.
 final class Links {
-    /// The party that has no port.
+    /// The index of the coordinator, which has no port in these rules.
     static final int COORDINATOR = 0;
 
     private final String table;
@@ -23,11 +22,11 @@ final class Links {
     private final List<List<Integer>> ports;
     private final Map<Cut, Integer> cuts = new HashMap<>();
 
-    /// Packets from one party to the other vanish. Parties are [#COORDINATOR] and the nodes' ordinals plus one.
+    /// Drops packets in one direction. Each end is [#COORDINATOR] or a node's ordinal plus one.
     record Cut(int from, int to) {}
 
-    /// @param firstGroup that of the coordinator; the nodes' follow
-    /// @param ports on which each node listens, by ordinal
+    /// @param firstGroup the coordinator's group id; the nodes have the following ids
+    /// @param ports the listening ports of each node, by ordinal
     Links(String table, int firstGroup, List<List<Integer>> ports) {
         this.table = table;
         this.firstGroup = firstGroup;
@@ -59,12 +58,12 @@ final class Links {
                 """.formatted(table, String.join("\n", rules)));
     }
 
-    /// Another set's marks differ, as its groups do.
+    /// The conntrack mark of a connection. It includes the group id, so that marks differ between sets.
     private int mark(int caller, int called) {
         return (firstGroup << 8) + caller * 16 + called;
     }
 
-    /// Cuts that overlap are all healed before a link is whole again.
+    /// Adds partitions. They are reference-counted, so a link works again only when all of them are healed.
     synchronized void cut(List<Cut> added) throws IOException {
         added.forEach(cut -> cuts.merge(cut, 1, Integer::sum));
         apply();

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Lists that only grow: each element stands where its reply said, once, and in the order of the replies. Pure.
+/// Checks append-only lists: each element occurs once, at the position in its reply, and in reply order. Pure.
 final class ListCheck {
     private ListCheck() {}
 
-    /// @param appends those to this list
+    /// @param appends the operations on this list
     static List<Violation> check(String name, List<Operation> appends, List<Long> list) {
         List<Violation> found = new ArrayList<>();
         Map<Long, Operation> byElement = new HashMap<>();

@@ -6,8 +6,8 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The process `rrs local`, which is started again for as long as somebody wants it: after a kill it may find the ports
-/// still taken, by nodes that take their time to save their data.
+/// Supervises the `rrs local` process and restarts it when it exits. After a kill, a restart may find the ports still
+/// bound by nodes that are saving their data.
 final class LocalCoordinator {
     private static final long PAUSE_MILLIS = 200;
 
@@ -45,7 +45,7 @@ final class LocalCoordinator {
         }
     }
 
-    /// kill -9, and it stays away until it is started again.
+    /// Kills the coordinator with SIGKILL. It stays down until the next `start`.
     synchronized void kill() {
         isWanted = false;
         Process running = process;

@@ -20,8 +20,8 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// A set in the local runtime, `rrs local`, as a user starts it. Each node has a disk of its own and a group of its
-/// own, where the machine allows it.
+/// A set in the local runtime, started with `rrs local` as a user would. If the machine allows it, each node has its
+/// own file system and group id.
 final class LocalSystem implements SystemUnderTest {
     static final String SET = "cache";
 
@@ -31,7 +31,7 @@ final class LocalSystem implements SystemUnderTest {
     private static final int GROUPS_A_LANE = 16;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /// The file is looked at every quarter of a second, and counts at the second look.
+    /// The time for a spec change to take effect. The file is polled every 250 ms and applied on the second poll.
     private static final Duration SETTLED = Duration.ofSeconds(1);
 
     private final Sandbox sandbox;
@@ -47,7 +47,7 @@ final class LocalSystem implements SystemUnderTest {
     private WantedSet wanted;
     private volatile long changed = System.nanoTime();
 
-    /// @param directory empty; logs stay there
+    /// @param directory an empty directory, in which the logs remain afterwards
     LocalSystem(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException {
         this.sandbox = sandbox;
         this.directory = Files.createDirectories(directory).toAbsolutePath();
@@ -82,7 +82,7 @@ final class LocalSystem implements SystemUnderTest {
                 Sandbox.program("config/torture/node").toString()));
         ProcessBuilder command = new ProcessBuilder(words);
         Map<String, String> environment = command.environment();
-        // They live for seconds: to be up soon is worth more than to be fast.
+        // The nodes run for only seconds, so startup time matters more than peak performance.
         environment.put("RRS_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx192m");
         environment.put("RRS_TORTURE_PIDS", pids.folder().toString());
         if (sandbox.offers().contains(Need.LINKS)) {
@@ -99,7 +99,7 @@ final class LocalSystem implements SystemUnderTest {
         return directory.resolve("rrs.log");
     }
 
-    // ------------------------------------------------------------------ its life
+    // ------------------------------------------------------------------ lifecycle
 
     @Override
     public void start() throws IOException {
@@ -142,7 +142,7 @@ final class LocalSystem implements SystemUnderTest {
         }
     }
 
-    // ------------------------------------------------------------------ what clients see
+    // ------------------------------------------------------------------ client access
 
     private static String name(int ordinal) {
         return SET + "-" + ordinal;
@@ -215,7 +215,7 @@ final class LocalSystem implements SystemUnderTest {
         return picture().map(Picture::words).orElse("it never had a status") + "; see " + log();
     }
 
-    // ------------------------------------------------------------------ what is done to it
+    // ------------------------------------------------------------------ fault injection
 
     @Override
     public boolean bears(Fault fault) {
@@ -233,7 +233,7 @@ final class LocalSystem implements SystemUnderTest {
             case CUT_OFF, CUT_OUTWARD, CUT_INWARD, CUT_FROM_COORDINATOR -> links.cut(cuts(event.fault(), nodes));
             case DISK_FULL, DISK_READ_ONLY, DISK_SLOW -> strikeDisks(event, nodes);
             case KILL_COORDINATOR -> {
-                // Its nodes save their data, and end as well.
+                // When the coordinator dies, its nodes save their data and exit too.
                 recoveries.expect(nodes(), picture());
                 coordinator.kill();
             }
@@ -250,7 +250,7 @@ final class LocalSystem implements SystemUnderTest {
     public void end(Event event, List<String> nodes) throws IOException {
         switch (event.fault()) {
             case KILL, DISK_SLOW, DELETE, FREEZE_API -> {
-                // These are over by themselves.
+                // These faults need no repair.
             }
             case FREEZE -> signal(UnixSignal.CONT, nodes);
             case CUT_OFF, CUT_OUTWARD, CUT_INWARD, CUT_FROM_COORDINATOR -> links.heal(cuts(event.fault(), nodes));
@@ -297,7 +297,7 @@ final class LocalSystem implements SystemUnderTest {
         return disk;
     }
 
-    /// Nodes that are cut off together still hear each other.
+    /// The links that a fault cuts. Nodes on the same side of the partition still reach each other.
     private List<Cut> cuts(Fault fault, List<String> nodes) {
         List<Integer> inside = nodes.stream().map(node -> ordinal(node) + 1).toList();
         List<Integer> outside = fault == Fault.CUT_FROM_COORDINATOR
@@ -320,7 +320,7 @@ final class LocalSystem implements SystemUnderTest {
         return cuts;
     }
 
-    /// Saves the file as an editor does.
+    /// Replaces the spec file by a rename, as an editor does.
     private synchronized void save(UnaryOperator<WantedSet> change) throws IOException {
         wanted = change.apply(wanted);
         changed = System.nanoTime();

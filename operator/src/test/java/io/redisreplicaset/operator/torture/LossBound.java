@@ -5,20 +5,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// How much a set with durability Async may lose in one trial, as docs/failover.md has it: nothing by what is
-/// planned; where a minority fails, what was answered and not yet copied, and what an old master takes until it notices
-/// that it is alone; without bound where a majority is hit at the same time. Pure.
+/// The writes that an Async set may lose in one trial, as specified in docs/failover.md. Pure.
 ///
-/// @param windows an acknowledged write may be lost that was answered in one of them
-/// @param isOpen a majority was hit at once
+/// - A planned change loses nothing.
+/// - The failure of a minority may lose writes that were acknowledged but not yet replicated, and writes that the old
+///   master accepts until it detects its isolation.
+/// - The simultaneous failure of a majority has no bound.
+///
+/// @param windows a write may be lost if it was acknowledged within one of these intervals
+/// @param isOpen whether a majority failed at once, so that there is no bound
 record LossBound(List<Window> windows, boolean isOpen) {
-    /// "Normally milliseconds", on a machine that has more to do than to copy.
+    /// The tolerated replication lag. It is normally milliseconds, but the test machine is under load.
     static final long COPYING_MILLIS = 1_000;
 
     record Window(long from, long to) {}
 
-    /// @param isolationMillis an old master closes its writes after so long
-    /// @param nodes how many there are
+    /// @param isolationMillis the time after which an isolated master rejects writes
+    /// @param nodes the number of data nodes
     static LossBound of(List<Strike> strikes, int nodes, long isolationMillis) {
         List<Strike> hits = strikes.stream()
                 .filter(strike -> !strike.event().fault().isPlanned())
@@ -33,7 +36,7 @@ record LossBound(List<Window> windows, boolean isOpen) {
         return new LossBound(windows, isMajority);
     }
 
-    /// Everybody who was down, or still coming back, when this strike came.
+    /// The nodes that were down or still recovering when this fault began.
     private static Set<String> hitWith(Strike strike, List<Strike> all, long isolationMillis) {
         long recovery = TimeUnit.MILLISECONDS.toNanos(3 * (isolationMillis + COPYING_MILLIS));
         Set<String> nodes = new HashSet<>();
@@ -48,7 +51,7 @@ record LossBound(List<Window> windows, boolean isOpen) {
                 || windows.stream().anyMatch(window -> lost.ended() >= window.from() && lost.ended() <= window.to());
     }
 
-    /// @param acknowledged all of the trial
+    /// @param acknowledged all acknowledged writes of the trial
     String words(List<Operation> acknowledged) {
         if (isOpen) {
             return "a majority was hit at once: no bound";

@@ -5,18 +5,18 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// Who was master when, as far as it is certain: from looks at what the coordinator has written down.
+/// Determines which node was certainly master at a given time, from samples of the coordinator's record.
 ///
-/// An epoch is written down before anybody is asked to serve it. So whoever was master before an operation began, and
-/// at a look after its end still had the highest epoch, was the only master all that time.
+/// An epoch is recorded before any node is asked to serve it. So a node that was master before an operation began, and
+/// still had the highest epoch in a sample after it ended, was the only master throughout.
 final class Masterships {
     private final NavigableMap<Long, Look> looks = new TreeMap<>();
 
-    /// @param epoch of the master
-    /// @param highestEpoch that was ever reserved
+    /// @param epoch the master's epoch
+    /// @param highestEpoch the highest epoch ever reserved
     record Look(String master, long epoch, long highestEpoch) {}
 
-    /// @param at nanoseconds, when the look began
+    /// @param at the time at which sampling began, in nanoseconds
     synchronized void add(long at, Look look) {
         looks.put(at, look);
     }
@@ -27,7 +27,7 @@ final class Masterships {
         return latest == null ? 0 : latest.getValue().epoch();
     }
 
-    /// The epoch in which this node was the only master for all of the operation; empty where that is not certain.
+    /// The epoch in which the responding node was the only master throughout the operation; empty if uncertain.
     synchronized OptionalLong during(Operation operation) {
         Map.Entry<Long, Look> before = looks.floorEntry(operation.began());
         Map.Entry<Long, Look> after = looks.ceilingEntry(operation.ended());
@@ -42,7 +42,7 @@ final class Masterships {
         return isCertain ? OptionalLong.of(first.epoch()) : OptionalLong.empty();
     }
 
-    /// Whoever was written down last at that time.
+    /// Describes the last master that was recorded up to the given time.
     synchronized String describe(long at) {
         Map.Entry<Long, Look> known = looks.floorEntry(at);
         return known == null

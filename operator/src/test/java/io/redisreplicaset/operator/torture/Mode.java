@@ -1,12 +1,12 @@
 package io.redisreplicaset.operator.torture;
 
-/// What OK means for the set under test.
+/// The durability mode of the set under test.
 enum Mode {
-    /// Nothing that was answered may be lost.
+    /// No acknowledged write may be lost.
     QUORUM("Quorum"),
-    /// The same however many are killed at once, and the set asks nobody.
+    /// No acknowledged write may be lost, however many nodes are killed at once, and recovery needs no approval.
     FSYNC("QuorumFsync"),
-    /// Losses have bounds: [LossBound].
+    /// Acknowledged writes may be lost within the [LossBound].
     ASYNC("Async");
 
     private final String word;
@@ -15,7 +15,7 @@ enum Mode {
         this.word = word;
     }
 
-    /// As in `spec.durability`.
+    /// The value of `spec.durability`.
     String word() {
         return word;
     }

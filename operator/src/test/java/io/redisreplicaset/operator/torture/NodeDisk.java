@@ -30,7 +30,7 @@ final class NodeDisk {
         return new NodeDisk(image, directory);
     }
 
-    /// Until there is room for nothing more.
+    /// Fills the file system until no space is left.
     void fill() throws IOException {
         try (FileChannel file = FileChannel.open(ballast, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             for (int bytes = BLOCK_BYTES; bytes >= 1; bytes /= 2) {
@@ -43,10 +43,10 @@ final class NodeDisk {
         ByteBuffer block = ByteBuffer.allocate(bytes);
         try {
             while (file.write(block.clear()) == bytes) {
-                // There was room for it.
+                // Keep writing while whole blocks fit.
             }
         } catch (IOException full) {
-            // That is what was wanted.
+            // Expected: the disk is full.
         }
     }
 
@@ -54,8 +54,8 @@ final class NodeDisk {
         Files.deleteIfExists(ballast);
     }
 
-    /// Nothing can be written any more, not even to files that are open. A disk cannot be mounted anew as read-only
-    /// while a node has it: this comes to the same.
+    /// Makes all writes fail, even to open files. This uses the immutable attribute, because a file system that a
+    /// node is using cannot be remounted read-only.
     void forbidWrites() throws IOException {
         Shell.run("chattr", "-R", "+i", directory.toString());
     }
@@ -64,14 +64,14 @@ final class NodeDisk {
         Shell.run("chattr", "-R", "-i", directory.toString());
     }
 
-    /// Whoever writes waits for a fifth of a second, gets a moment, and waits again. The program that stops the disk
-    /// lives outside of this process's place: a disk that stayed stopped could never be taken away.
+    /// Blocks writers for 200 ms at a time, with short gaps. The helper that freezes the file system runs outside
+    /// this process's sandbox, because a file system that stayed frozen could never be unmounted.
     void slowDown(int millis) throws IOException {
         Path requests = Path.of(System.getenv().getOrDefault("RRS_TORTURE_SLOWS", ""));
         Files.writeString(requests, directory + " " + millis + "\n", StandardOpenOption.WRITE);
     }
 
-    /// Once it is not slow any more.
+    /// Waits for any slowdown to end, then unmounts the disk and deletes its image.
     void unmount() throws IOException {
         Shell.run("flock", directory + ".lock", "umount", directory.toString());
         Files.delete(image);

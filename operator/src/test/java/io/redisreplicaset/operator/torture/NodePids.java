@@ -7,9 +7,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The processes of a set's nodes: each writes its number down before it becomes a node (`config/torture/node`).
+/// Finds the data nodes' processes by the PID files that `config/torture/node` writes before it starts a node.
 record NodePids(Path folder) {
-    /// Of the process that lives.
+    /// Returns the node's process, if it is running.
     Optional<ProcessHandle> of(String node) throws IOException {
         try {
             String number = Files.readString(folder.resolve(node + ".pid")).strip();
@@ -19,7 +19,7 @@ record NodePids(Path folder) {
         }
     }
 
-    /// One that has just ended by itself needs none.
+    /// Sends a signal to the node's process, unless it has already exited.
     void send(UnixSignal signal, String node) throws IOException {
         Optional<ProcessHandle> process = of(node).filter(ProcessHandle::isAlive);
         if (process.isPresent()) {

@@ -39,19 +39,19 @@ record NodeSchedule(long seed, List<Step> steps) {
 
     /// Resolved to Kubernetes nodes once, when the schedule starts.
     enum Victim {
-        /// The node of the master of the set with volumes.
+        /// The Kubernetes node of the master of the set with volumes.
         DISK_MASTER,
         DISK_REPLICA,
-        /// The node of the master of the set without volumes.
+        /// The Kubernetes node of the master of the set without volumes.
         MEMORY_MASTER,
         MEMORY_REPLICA,
-        /// The node of the leading operator.
+        /// The Kubernetes node of the leading operator.
         OPERATOR,
-        /// All nodes of the largest zone.
+        /// All Kubernetes nodes of the largest zone.
         ZONE
     }
 
-    /// What a schedule waits for while its faults last.
+    /// A condition that a schedule waits for while its faults are active.
     enum Goal {
         /// Every set acknowledges a write through its Service.
         WRITES,

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class NoticeCheck {
     private NoticeCheck() {}
 
-    /// @param operations those on elements of `home`
-    /// @param there what `home` holds in the end
+    /// @param operations the operations on the container's elements
+    /// @param there the container's final elements
     static List<Violation> check(Home home, List<Notice> notices, List<Operation> operations, List<Element> there) {
         Map<Long, Operation> additions = ElementCheck.byElement(operations, Verb.ADD);
         Map<Long, Operation> removals = ElementCheck.byElement(operations, Verb.REMOVE);
@@ -40,7 +40,7 @@ final class NoticeCheck {
         return found;
     }
 
-    /// @param removal its `place` is the number of elements that the reply said were removed
+    /// @param removal the removal, whose reply value is the number of elements removed
     private static boolean mayHaveRemoved(@Nullable Operation removal) {
         return removal != null
                 && (removal.outcome() == Outcome.UNKNOWN || (removal.outcome() == Outcome.OK && removal.place() > 0));

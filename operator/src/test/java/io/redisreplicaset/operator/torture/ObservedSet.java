@@ -94,7 +94,7 @@ final class ObservedSet implements SetAccess {
                 .withName(name);
     }
 
-    /// Empty while the API server does not answer.
+    /// Reads the set's status. Empty while the API server is unavailable.
     Optional<Picture> status() {
         try {
             return Optional.of(Picture.parse(
@@ -158,7 +158,8 @@ final class ObservedSet implements SetAccess {
         }
     }
 
-    /// The status reports three intact voters, it is about the processes that run now, and the Service takes writes.
+    /// Whether the status reports three intact voters and matches the running processes, and the Service accepts
+    /// writes.
     boolean isHealthy() {
         return status().filter(status -> status.isWhole(nodes()) && isCurrent(status))
                         .isPresent()

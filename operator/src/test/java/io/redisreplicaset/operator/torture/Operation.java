@@ -1,16 +1,16 @@
 package io.redisreplicaset.operator.torture;
 
-/// What a client asked for once, and what came of it.
+/// One client operation and its outcome.
 ///
-/// @param object what it was done to: a key, save for a [Counter] inside of one; of all [Home#KEYS] the same
-/// @param element the write's own number, never used twice in a trial; of a read 0
-/// @param place what the reply told; [Verb] says what that is
-/// @param began before the command was sent, in nanoseconds of this process's clock
-/// @param ended when the reply was read, or given up
+/// @param object the key, or the name of a [Counter] within a key; all [Home#KEYS] share one name
+/// @param element the write's number, unique within a trial; 0 for a read
+/// @param place the reply value, whose meaning depends on the [Verb]
+/// @param began the `System.nanoTime()` before the command was sent
+/// @param ended the time at which the client read the reply or gave up
 record Operation(
         Verb verb, String object, long element, long place, Outcome outcome, long began, long ended, Contact contact) {
     enum Verb {
-        /// Adds an element that is not there.
+        /// Adds a new element.
         ADD,
         /// Removes what an earlier ADD has added; the reply is the number of elements removed.
         REMOVE,
@@ -20,11 +20,11 @@ record Operation(
         PUSH,
         /// Takes the first element of a queue; the reply is that element.
         POP,
-        /// Replaces a register's value, if it is still the one that was read; `place` is that one.
+        /// Compare-and-set on a register; the operation records the expected value as its reply value.
         SWAP,
         /// Adds one to a counter; the reply is the value afterwards.
         COUNT,
-        /// Reads how long a list is.
+        /// Reads the length of a list.
         READ_LENGTH,
         /// Reads a counter.
         READ_COUNT;
@@ -33,7 +33,7 @@ record Operation(
             return this == READ_LENGTH || this == READ_COUNT;
         }
 
-        /// A master that is well refuses this too: somebody else was faster, or there was nothing to take.
+        /// Whether this can fail on a healthy master too: another client won the race, or the queue was empty.
         boolean canComeToNothing() {
             return this == SWAP || this == POP;
         }
@@ -41,9 +41,9 @@ record Operation(
 
     enum Outcome {
         OK,
-        /// Surely not done: it was never sent, or refused with another error than NOQUORUM.
+        /// Certainly not executed: never sent, or rejected with an error other than NOQUORUM.
         FAILED,
-        /// No reply, or one that says so: done, not done, or done later.
+        /// No reply, or NOQUORUM. The operation may have taken effect, may do so later, or may never do so.
         UNKNOWN
     }
 

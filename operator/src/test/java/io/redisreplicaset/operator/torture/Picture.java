@@ -13,12 +13,12 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
-/// What a set shows of itself: the `status` that `kubectl get -o json` prints, and the local runtime keeps in a file.
+/// A set's `status`, as `kubectl get -o json` prints it and as the local runtime stores it in a file.
 record Picture(JsonNode status) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern WAY_OUT = Pattern.compile("allow-data-loss=(\\d+)");
 
-    /// Empty where there is none yet. The file is replaced as a whole.
+    /// Reads the state file, which is replaced atomically. Empty if it does not exist yet.
     static Optional<Picture> read(Path stateFile) throws IOException {
         try {
             return Optional.of(
@@ -56,12 +56,12 @@ record Picture(JsonNode status) {
                 .findFirst();
     }
 
-    /// Of the process that it has now; empty where nobody knows.
+    /// The run id of the node's current process, or an empty string if it is unknown.
     String runId(String node) {
         return node(node).map(known -> known.path("runId").asText()).orElse("");
     }
 
-    /// It follows, or is followed, and can prove that it holds whatever it acknowledged.
+    /// Whether the node is ready and intact, and is either the master or a replica whose link is up.
     boolean isSound(String name) {
         return node(name)
                 .filter(node ->
@@ -81,7 +81,7 @@ record Picture(JsonNode status) {
                 && wanted.stream().allMatch(this::isSound);
     }
 
-    /// The epoch with which a person may let it go on with less; empty where it waits for nobody.
+    /// The epoch for the `allow-data-loss` annotation; empty unless the set is waiting for that approval.
     OptionalLong wayOut() {
         return phase().equals("Blocked")
                 ? WAY_OUT.matcher(status.toString())
@@ -91,13 +91,13 @@ record Picture(JsonNode status) {
                 : OptionalLong.empty();
     }
 
-    /// The status admits that the set is not healthy, and gives a reason.
+    /// Whether the status reports that the set is unhealthy, with a reason.
     boolean namesProblem() {
         return !phase().equals("Running")
                 && !status.path("phaseReason").asText().isBlank();
     }
 
-    /// In one sentence.
+    /// Formats the phase and its reason.
     String words() {
         return phase() + ": " + status.path("phaseReason").asText();
     }

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Queues: what was pushed is still there, or was taken, once, and everything in the order in which it came. Pure.
+/// Checks queues: each pushed element is either still queued or was popped once, in FIFO order. Pure.
 ///
-/// A pop without a reply may have taken one element, which then nobody saw. It was the first of the queue: that tells
-/// which elements such a pop can explain, and which are lost.
+/// A pop with an unknown outcome may have removed one element unobserved. That element was the head of the queue, which
+/// determines the missing elements that such a pop can explain. The others are lost.
 final class QueueCheck {
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -23,7 +23,7 @@ final class QueueCheck {
     private final List<Long> rest;
     private final Set<Long> left;
     private final Map<Long, Operation> pushes = new HashMap<>();
-    /// The first that took each element.
+    /// The first pop that returned each element.
     private final Map<Long, Operation> pops = new HashMap<>();
     private final List<Violation> found = new ArrayList<>();
 
@@ -33,8 +33,8 @@ final class QueueCheck {
         this.left = new HashSet<>(rest);
     }
 
-    /// @param operations those on this queue, in the order of their ends
-    /// @param rest what is left in it
+    /// @param operations the operations on this queue, ordered by end time
+    /// @param rest the queue's final elements
     static List<Violation> check(String name, List<Operation> operations, List<Long> rest) {
         QueueCheck check = new QueueCheck(name, rest);
         operations.stream().filter(op -> op.verb() == Verb.PUSH).forEach(op -> check.pushes.put(op.element(), op));
@@ -79,11 +79,11 @@ final class QueueCheck {
         found.addAll(Sequence.check(inOrder));
     }
 
-    // ------------------------------------------------------------------ what is gone without a trace
+    // ------------------------------------------------------------------ missing elements
 
-    /// An acknowledged push that nobody took for sure, and that is not there.
+    /// An acknowledged push whose element is not in the queue and was not returned by any pop.
     ///
-    /// @param latest a pop that took it was sent before this time
+    /// @param latest a pop that removed the element must have been sent before this time
     private record Missing(Operation push, long latest) {}
 
     private void judgeMissing(List<Operation> operations) {
@@ -100,7 +100,7 @@ final class QueueCheck {
                 .toList();
         int explained = 0;
         for (Missing gone : missing) {
-            // A pop that can explain one element can explain all behind it in this order, so each takes the first free.
+            // Greedy matching suffices: a pop that can explain one element can explain all later ones in this order.
             if (explained < unseen.size() && unseen.get(explained).began() < gone.latest()) {
                 explained++;
             } else {
@@ -110,7 +110,8 @@ final class QueueCheck {
         }
     }
 
-    /// Elements are taken in their order: before any that came later, and not at all while one that came earlier stays.
+    /// The latest time at which this element can have been popped: before any element pushed later, and never if an
+    /// element pushed earlier is still queued.
     private long latestPopOf(Operation push) {
         long latest = NEVER;
         for (Operation other : pushes.values()) {
@@ -128,9 +129,9 @@ final class QueueCheck {
 
     // ------------------------------------------------------------------ order
 
-    /// How long an element was in the queue.
+    /// The interval that an element spent in the queue.
     ///
-    /// @param pop nothing for one that is still there
+    /// @param pop empty if the element is still queued
     private record Stay(Operation push, Optional<Operation> pop) {
         boolean isOvertakenBy(Stay other) {
             return push.ended() < other.push.began()
@@ -139,10 +140,10 @@ final class QueueCheck {
         }
     }
 
-    /// Nobody is taken before one that had been pushed before it came.
+    /// Checks FIFO order: no element is popped before one whose push ended before its own began.
     ///
-    /// @param answered pushes and pops of one queue, none of which may have been taken back
-    /// @param rest what is left of them
+    /// @param answered the successful pushes and pops of one queue, none of which is allowed to be rolled back
+    /// @param rest the queue's final elements
     static List<Violation> order(List<Operation> answered, List<Long> rest) {
         Map<Long, Operation> pops = new HashMap<>();
         answered.stream().filter(op -> op.verb() == Verb.POP).forEach(pop -> pops.putIfAbsent(pop.place(), pop));

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Nodes whose process was ended, until another one stands for them, holds all, and is known to do so. What a set shows
-/// of itself may be from before. Any thread may call.
+/// Tracks killed nodes until the status shows a new, intact process for them, because the status may predate the kill.
+/// Thread-safe.
 final class Recoveries {
-    /// The process that was ended, by the name of its node.
+    /// The run id of each killed process, by node name.
     private final Map<String, String> ended = new ConcurrentHashMap<>();
 
     void expect(List<String> nodes, Optional<Picture> before) {
@@ -16,8 +16,8 @@ final class Recoveries {
                 node -> ended.put(node, before.map(shown -> shown.runId(node)).orElse("")));
     }
 
-    /// @param wanted whoever is scaled away never comes back
-    /// @return those that are still missed
+    /// @param wanted the desired nodes; a node removed by a scale-down never recovers
+    /// @return the nodes that have not recovered yet
     List<String> missedIn(Optional<Picture> picture, List<String> wanted) {
         ended.keySet().retainAll(wanted);
         picture.ifPresent(shown -> ended.entrySet()

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Registers that are changed by compare-and-set: each write names the one that it replaced, so the last value leads
-/// back to the first, over every acknowledged write. Pure.
+/// Checks compare-and-set registers. Each write records the value that it replaced, so the chain from the final value
+/// back to the first must include every acknowledged write. Pure.
 final class RegisterCheck {
     private static final long NEVER_SET = 0;
 
     private RegisterCheck() {}
 
-    /// @param swaps those of this register
-    /// @param last what it holds
+    /// @param swaps the operations on this register
+    /// @param last the register's final value
     static List<Violation> check(String name, List<Operation> swaps, long last) {
         List<Violation> found = new ArrayList<>();
         Map<Long, Operation> byElement = new HashMap<>();

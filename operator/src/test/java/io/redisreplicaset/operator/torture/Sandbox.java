@@ -9,12 +9,12 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The place that `config/torture/run` has made for this process: a network, mounts and process numbers of its own, so
-/// that nothing that happens here reaches the machine, and all of it ends with this process.
+/// The network, mount and PID namespaces that `config/torture/run` created for this process. They isolate faults from
+/// the machine, and end with this process.
 ///
-/// Without root there is none, and `RRS_TORTURE_BEARS` says what cannot be done then.
+/// Without root there are no namespaces. `RRS_TORTURE_BEARS` lists the capabilities that are available.
 ///
-/// @param work a folder for everything
+/// @param work the working directory
 record Sandbox(Path work, Set<Need> offers) {
     private static final int PORTS = 200;
     private static final int FIRST_PORT = 20_000;
@@ -28,12 +28,12 @@ record Sandbox(Path work, Set<Need> offers) {
         return new Sandbox(Path.of(System.getenv().getOrDefault("RRS_TORTURE_WORK", "target/torture")), offers);
     }
 
-    /// The first of as many as one set takes.
+    /// The first port of the range for one set.
     int portsOf(int lane) {
         return offers.contains(Need.LINKS) ? FIRST_PORT + lane * PORTS : FreePorts.inARow(PORTS);
     }
 
-    /// What is left out, in words; empty where everything can be done.
+    /// Describes the faults that this machine cannot inject; empty if it supports all.
     String lacks() {
         return EnumSet.complementOf(EnumSet.copyOf(offers)).stream()
                 .filter(need -> need != Need.CLUSTER)

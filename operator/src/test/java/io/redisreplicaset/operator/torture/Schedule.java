@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The faults of one trial in the order of their beginnings, written with semicolons between them.
+/// The faults of one trial, ordered by start time. The text form separates them with semicolons.
 record Schedule(List<Event> events) {
     Schedule {
         events =

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/// Draws a schedule from a number: the same one on every machine. Pure.
+/// Generates a schedule from a seed, identically on every machine. Pure.
 ///
-/// Each seed draws its own mix of faults first, since some are found only where others leave room for them.
+/// Each seed first selects its own subset of faults, because some bugs show only when other faults are absent.
 final class ScheduleDraw {
     private static final int LENGTH_MILLIS = 8_000;
     private static final int MAX_EVENTS = 6;
@@ -25,7 +25,7 @@ final class ScheduleDraw {
         this.faults = faults;
     }
 
-    /// @param faults that can be
+    /// @param faults the faults to choose from
     static Schedule of(long seed, EnumSet<Fault> faults) {
         return new ScheduleDraw(seed, faults).draw();
     }
@@ -34,7 +34,7 @@ final class ScheduleDraw {
         List<Fault> mix = mix();
         int count = 1 + random.nextInt(MAX_EVENTS);
         List<Event> events = new ArrayList<>();
-        // Each of these is there once: a second one that begins before the first has ended would undo it.
+        // Each set-wide fault occurs at most once, because an overlapping second one would undo the first.
         Map<Fault, Event> ofTheSet = new EnumMap<>(Fault.class);
         for (int i = 0; i < count; i++) {
             Event event = event(mix.get(random.nextInt(mix.size())));
@@ -63,7 +63,7 @@ final class ScheduleDraw {
         return new Event(at, fault.lasts() ? lasting : 0, fault, target);
     }
 
-    /// Half of the time the master, or nearly all faults would hit those where they teach little.
+    /// Picks the master half of the time. Otherwise most faults would hit replicas, where they reveal little.
     private Target target(Fault fault) {
         int percent = random.nextInt(100);
         if (fault == Fault.SWITCH_OVER || fault == Fault.STALL) {

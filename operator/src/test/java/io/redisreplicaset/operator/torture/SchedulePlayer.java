@@ -11,12 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Carries a schedule out: each event at its time, whatever the others do.
+/// Runs a schedule. Each event starts at its own time, independently of the others.
 final class SchedulePlayer {
     private static final int RECOVERY_MILLIS = 15_000;
     private static final int LOOK_MILLIS = 20;
 
-    /// What makes a process forget what it acknowledged, or keeps one from saving it.
+    /// The faults that make a process lose acknowledged writes, or prevent it from saving them.
     private static final Set<Fault> FORGETFUL = EnumSet.of(Fault.KILL, Fault.KILL_COORDINATOR);
 
     private final SystemUnderTest system;
@@ -30,7 +30,7 @@ final class SchedulePlayer {
         this.mode = mode;
     }
 
-    /// Returns when the last fault is mended.
+    /// Runs all events, and returns when the last fault has been repaired.
     void play(Schedule schedule) throws InterruptedException {
         long began = System.nanoTime();
         List<Thread> players = new ArrayList<>();
@@ -42,12 +42,12 @@ final class SchedulePlayer {
         }
     }
 
-    /// What was done, by its beginning.
+    /// The injected faults, ordered by start time.
     List<Strike> strikes() {
         return strikes.stream().sorted(Comparator.comparingLong(Strike::began)).toList();
     }
 
-    /// What was not done, and why.
+    /// The skipped events, each with its reason.
     List<String> leftOut() {
         return List.copyOf(leftOut);
     }
@@ -69,8 +69,8 @@ final class SchedulePlayer {
         }
     }
 
-    /// In mode Quorum a set goes on by itself after it has lost one process's memory, and not after two: so the next
-    /// one waits until the last has recovered. Schedules that hit several at once mean it.
+    /// A Quorum set recovers unaided from one killed process but not from two, so a kill waits until the previous
+    /// victim has recovered. An event that targets several nodes still kills them together, on purpose.
     private void killWhenBearable(Event event) throws InterruptedException {
         killing.lockInterruptibly();
         try {

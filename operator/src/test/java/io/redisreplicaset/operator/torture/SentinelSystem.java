@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-/// redis-server with two replicas and three Sentinels, as its documentation has it: what the harness is checked
-/// against. It answers before anybody else has a write, so it must lose some.
+/// The control for the harness: redis-server with two replicas and three Sentinels, set up as Redis documents it. It
+/// acknowledges writes before they are replicated, so it must lose some.
 final class SentinelSystem implements SystemUnderTest {
     private static final int NODES = 3;
     private static final int SENTINELS = 100;
@@ -50,7 +50,7 @@ final class SentinelSystem implements SystemUnderTest {
         }
     }
 
-    /// @param master its port, 0 for none
+    /// @param master the master's port, or 0 to start as master
     private Process startServer(int ordinal, int master) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 "redis-server",
@@ -111,8 +111,8 @@ final class SentinelSystem implements SystemUnderTest {
                 0);
     }
 
-    /// By the word of the first Sentinel that answers. An epoch of theirs is not written down before it begins, so no
-    /// mastership is certain: each look has one of its own.
+    /// Returns the master according to the first Sentinel that responds. Sentinel does not record an epoch before
+    /// it begins, so no mastership is certain, and each sample gets a unique highest epoch.
     @Override
     public Optional<Look> look() {
         for (int ordinal = 0; ordinal < NODES; ordinal++) {
@@ -123,7 +123,7 @@ final class SentinelSystem implements SystemUnderTest {
                     return Optional.of(new Look(name(Integer.parseInt(masterPort) - port), 0, System.nanoTime()));
                 }
             } catch (IOException silent) {
-                // The next one may know.
+                // Try the next Sentinel.
             }
         }
         return Optional.empty();
@@ -134,7 +134,7 @@ final class SentinelSystem implements SystemUnderTest {
         return List.of();
     }
 
-    /// Also a kubelet: whoever has ended is started again, as a replica.
+    /// Also acts as a kubelet: restarts every exited server, as a replica unless it is still the named master.
     @Override
     public boolean isWhole() {
         try (NodeConnection master = connectToMaster()) {

@@ -4,15 +4,14 @@ import io.redisreplicaset.operator.torture.Violation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes in the order in which they took effect: nobody may stand before a write that was answered before it began.
-/// Pure.
+/// Checks real-time order: a write must take effect after every write that was acknowledged before it began. Pure.
 final class Sequence {
     private Sequence() {}
 
     static List<Violation> check(List<Operation> inOrder) {
         List<Violation> found = new ArrayList<>();
-        // Whoever began last of those before. Unknown ones may take effect late, and then they are the ones that began
-        // early.
+        // The preceding write with the latest start time. A write of unknown outcome may take effect late, but it then
+        // has an early start time.
         Operation latest = null;
         for (Operation operation : inOrder) {
             boolean wasAnswered = operation.outcome() == Operation.Outcome.OK;

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/// Runs one short command of the system.
+/// Runs a short external command.
 final class Shell {
     private static final int SECONDS = 20;
 
     private Shell() {}
 
-    /// @throws IOException it failed; the message is what it said
+    /// @throws IOException if the command fails; the message includes the first line of its output
     static String run(String... words) throws IOException {
         return runWithInput("", words);
     }

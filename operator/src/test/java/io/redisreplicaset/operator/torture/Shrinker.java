@@ -3,17 +3,17 @@ package io.redisreplicaset.operator.torture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// Looks for a smaller schedule that fails as well: each event is left out in turn, and stays out where the failure
-/// comes without it. Pure, but for the trials that it asks for.
+/// Minimizes a failing schedule: removes each event in turn, and leaves it out if the failure still occurs. Pure,
+/// except for the trials that it requests.
 final class Shrinker {
-    /// A failure that needs luck is given so many chances before an event is held to be needed.
+    /// The number of attempts to reproduce a nondeterministic failure before an event counts as necessary.
     private static final int TRIES = 2;
 
     private final Predicate<Schedule> fails;
     private final BooleanSupplier isTimeLeft;
 
-    /// @param fails runs a schedule
-    /// @param isTimeLeft for one more trial
+    /// @param fails runs a schedule and returns whether it failed
+    /// @param isTimeLeft whether there is time for another trial
     Shrinker(Predicate<Schedule> fails, BooleanSupplier isTimeLeft) {
         this.fails = fails;
         this.isTimeLeft = isTimeLeft;

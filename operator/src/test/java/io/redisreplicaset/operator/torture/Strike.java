@@ -2,9 +2,9 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.List;
 
-/// A fault as it came about.
+/// A fault that was injected.
 ///
-/// @param nodes who was hit
-/// @param began in nanoseconds of this process's clock; after it nothing is as before
-/// @param ended when all was mended, as far as the fault itself goes
+/// @param nodes the affected nodes
+/// @param began the `System.nanoTime()` just before the injection
+/// @param ended the time at which the fault was removed; the set may recover later
 record Strike(Event event, List<String> nodes, long began, long ended) {}

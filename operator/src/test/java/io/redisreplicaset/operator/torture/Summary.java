@@ -2,7 +2,7 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.Locale;
 
-/// What a run came to so far. Any thread may call.
+/// The running totals of a torture run. Thread-safe.
 final class Summary {
     private long begun;
     private int schedules;
@@ -33,7 +33,7 @@ final class Summary {
         longestGapMillis = Math.max(longestGapMillis, report.gapMillis());
     }
 
-    /// The harness could not go on: what it found says nothing any more.
+    /// Records a failure of the harness itself, which invalidates the results.
     synchronized void breakDown() {
         isBroken = true;
     }

@@ -3,36 +3,36 @@ package io.redisreplicaset.operator.torture;
 import java.io.IOException;
 import java.util.List;
 
-/// What is tormented. Clients see of it what an application sees: a way to the master, the nodes by name, and ordinary
-/// commands. Any thread may call.
+/// The system into which faults are injected. Clients use it as an application would: through the master's endpoint or
+/// a node's name, with ordinary commands. Thread-safe.
 interface SystemUnderTest extends SetAccess, AutoCloseable {
-    /// Starts it, without waiting for it.
+    /// Starts the system without waiting for it to become healthy.
     void start() throws IOException;
 
-    /// Those that cannot be killed without making it impossible to say what was acknowledged: they still recover from
-    /// the last time.
+    /// The nodes that are still recovering from a kill. Another kill now would leave the set unable to prove which
+    /// writes were acknowledged.
     List<String> recovering();
 
-    /// All nodes are there, follow, and vote.
+    /// Whether all nodes are running, replicating and voting.
     boolean isWhole();
 
-    /// It will not go on by itself, and says so: a person has to give up what only the missing hold.
+    /// Approves data loss, as an administrator would, if the set reports that it is blocked without it.
     ///
-    /// @return whether it asked for that, and the permission was given
+    /// @return whether the set asked for approval and received it
     boolean giveUpWhatIsMissing() throws IOException;
 
     boolean bears(Fault fault);
 
-    /// @param nodes who is hit
+    /// @param nodes the nodes to inject the fault into
     void begin(Event event, List<String> nodes) throws IOException;
 
-    /// Takes the fault away again.
+    /// Removes the fault.
     void end(Event event, List<String> nodes) throws IOException;
 
-    /// What it said last, for a report.
+    /// Describes the system's latest status, for a report.
     String lastWords();
 
-    /// Ends all of it at once, and leaves nothing behind but logs.
+    /// Stops the system immediately, and removes everything except its logs.
     @Override
     void close();
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Whom a fault hits. Chosen when it strikes: schedules are drawn before anybody knows who will be master.
+/// The nodes that a fault affects. Resolved at injection, because the master is unknown when a schedule is generated.
 enum Target {
     MASTER,
     /// The first replica.
@@ -15,8 +15,8 @@ enum Target {
     SEVERAL,
     ALL;
 
-    /// @param nodes all of them, by ordinal
-    /// @param master empty where there is none: then the first node stands for it
+    /// @param nodes all nodes, by ordinal
+    /// @param master the master's name; if it is empty, the first node is used instead
     List<String> of(List<String> nodes, String master) {
         String first = nodes.contains(master) ? master : nodes.getFirst();
         List<String> replicas = new ArrayList<>(nodes);

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 
-/// What a run torments: a new system for each trial.
+/// The kind of system that a run tests. Each trial gets a new instance.
 enum Tormented {
     /// Sets in the local runtime.
     LOCAL {
@@ -34,7 +34,7 @@ enum Tormented {
             return new ClusterSystem("torture-" + lane, directory, mode);
         }
     },
-    /// redis-server with three Sentinels, where losses must be found: else the harness proves nothing.
+    /// redis-server with three Sentinels. The harness must find lost writes here, or it proves nothing.
     SENTINEL {
         @Override
         EnumSet<Fault> faults() {
@@ -47,7 +47,7 @@ enum Tormented {
         }
     };
 
-    /// What there is to draw from; a machine may lack the means for some.
+    /// The faults that schedules for this system may contain. A machine may not support all of them.
     abstract EnumSet<Fault> faults();
 
     abstract SystemUnderTest create(Sandbox sandbox, int lane, Path directory, Mode mode) throws IOException;

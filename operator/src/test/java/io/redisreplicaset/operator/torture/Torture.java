@@ -19,7 +19,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `config/torture/run`: one schedule after the other on several sets at once, until the time is over.
+/// The command behind `config/torture/run`: runs schedules on several sets in parallel until the time limit.
 @Command(
         name = "torture",
         mixinStandardHelpOptions = true,
@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 public final class Torture implements Callable<Integer> {
     private static final int FAILED = 1;
 
-    /// Each costs minutes; the others can be run again by hand.
+    /// The maximum number of failed schedules to shrink. Each takes minutes; the others can be rerun manually.
     private static final int MAX_SHRUNK = 3;
 
     @Option(names = "--minutes", paramLabel = "N", description = "No schedule begins later. Default: ${DEFAULT-VALUE}")

@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The short run of `make test-all`: some schedules that are always the same, in both modes. `make torture` is the long
-/// one.
+/// The short torture run of `make test-all`: fixed seeds, in Quorum and Async mode. `make torture` is the long run.
 final class TortureIT {
     @Test
     void sets_under_faults_keep_what_they_acknowledged() throws IOException, InterruptedException {
@@ -40,7 +39,7 @@ final class TortureIT {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Run(process.waitFor(), output);
         } finally {
-            // All that it started ends with it.
+            // Killing the script also ends all processes that it started.
             process.destroyForcibly();
         }
     }

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// One schedule on one new system: clients, faults, peace, and the reckoning.
+/// Runs one schedule on a new system: starts the clients, injects the faults, awaits recovery and checks the data.
 final class Trial {
     private static final int START_MILLIS = 90_000;
     private static final int PEACE_MILLIS = 90_000;
     private static final int LOOK_MILLIS = 10;
 
-    /// So long is written once all is well again.
+    /// How long the clients keep writing after the set has recovered.
     private static final int AFTERMATH_MILLIS = 300;
 
     private final SystemUnderTest system;
@@ -26,7 +26,7 @@ final class Trial {
     private final List<Violation> found = new ArrayList<>();
     private boolean wasGivenUp;
 
-    /// @param pauseMicros of each client after each operation
+    /// @param pauseMicros the pause of each client after each operation
     Trial(SystemUnderTest system, Mode mode, Schedule schedule, long seed, int pauseMicros) {
         this.system = system;
         this.mode = mode;
@@ -55,7 +55,7 @@ final class Trial {
         }
     }
 
-    /// Until the set is whole by itself, or, where more was taken than it can bear, with a person's permission.
+    /// Waits for the set to recover. Approves data loss only if more nodes were killed than the set tolerates.
     private boolean awaitPeace(SchedulePlayer player) throws InterruptedException {
         boolean mayAsk = player.strikes().stream()
                 .anyMatch(strike ->
@@ -92,7 +92,7 @@ final class Trial {
         return true;
     }
 
-    // ------------------------------------------------------------------ the reckoning
+    // ------------------------------------------------------------------ report
 
     private TrialReport report(
             List<Operation> history, List<Notice> notices, List<Violation> judged, SchedulePlayer player, String logs) {

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// What one schedule came to.
+/// The result of one schedule.
 ///
-/// @param acknowledged writes that were answered with OK
-/// @param lost of them, within what the mode allows or not
-/// @param unknown operations whose outcome nobody was told
-/// @param messages received by all subscribers together, as are `keyspaceEvents`
+/// @param acknowledged the number of acknowledged writes
+/// @param lost the number of acknowledged writes that were lost, whether or not the mode permits it
+/// @param unknown the number of operations with an unknown outcome
+/// @param messages the total that all subscribers received; likewise `keyspaceEvents`
 /// @param gapMillis the longest time without an acknowledged write
-/// @param bound what might have been lost, in words; empty where nothing
-/// @param violations in words, the gravest first; a trial without any has passed
+/// @param bound describes the permitted loss; empty if none is permitted
+/// @param violations descriptions, the most severe first; empty if the trial passed
 record TrialReport(
         long seed,
         Mode mode,

@@ -2,34 +2,34 @@ package io.redisreplicaset.operator.torture;
 
 import java.util.Optional;
 
-/// Something that a set must not do.
+/// A violation of a guarantee of the set.
 ///
-/// @param operation the one that was betrayed, where there is one
+/// @param operation the affected operation, if any
 record Violation(Kind kind, String what, Optional<Operation> operation) {
     enum Kind {
-        /// An acknowledged write is not there.
+        /// An acknowledged write is missing.
         LOST,
-        /// A write that was refused, or deleted again, is there.
+        /// A rejected write or a deleted element is present.
         RESURRECTED,
-        /// Effects stand in another order than that in which the writes were answered.
+        /// Writes took effect in a different order than they were acknowledged.
         REORDERED,
-        /// A write took effect twice, or a counter holds more than was asked for.
+        /// A write took effect twice, or a counter exceeds the number of increments sent.
         DOUBLED,
-        /// The present master answered a read without a write that had been acknowledged before.
+        /// A read on the current master missed a previously acknowledged write.
         STALE,
-        /// A read by the present master showed what was taken back later.
+        /// A read on the current master returned data that was later rolled back.
         TAKEN_BACK,
         /// A subscriber received the message or keyspace event of a write that was undone later.
         UNDONE,
-        /// The first write of a script is there without its last.
+        /// A script's first write took effect, but its last did not.
         TORN,
-        /// A replica that follows holds something else than its master.
+        /// A connected replica holds different data than its master.
         DIVERGED,
-        /// The faults are over, and the set does not serve again.
+        /// The set did not become healthy after the faults ended.
         NOT_WHOLE
     }
 
-    /// An acknowledged write is gone; a removal too is a write.
+    /// Whether an acknowledged write was lost. A removal counts as a write.
     boolean isLoss() {
         return (kind == Kind.LOST || kind == Kind.RESURRECTED)
                 && operation.filter(Operation::isAcknowledgedWrite).isPresent();

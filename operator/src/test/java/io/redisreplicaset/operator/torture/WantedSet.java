@@ -3,12 +3,12 @@ package io.redisreplicaset.operator.torture;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The resource as its user has it, and changes it during a trial.
+/// The set's manifest, which a trial edits as a user would.
 ///
-/// @param hasVolumes its nodes have disks that outlive them; the local runtime's have so whatever the spec says
-/// @param change a number in the configuration: another one is a roll-out
-/// @param switchoverTo empty for nobody
-/// @param allowDataLoss an epoch, 0 for none
+/// @param hasVolumes whether the nodes have persistent disks; in the local runtime they always do
+/// @param change a number in the configuration; changing it causes a rolling update
+/// @param switchoverTo the switchover target, or an empty string
+/// @param allowDataLoss the epoch for which data loss is approved, or 0
 record WantedSet(
         String name,
         Mode mode,
@@ -21,10 +21,10 @@ record WantedSet(
     static final int REPLICAS = 3;
     static final int MAX_REPLICAS = 5;
 
-    /// A machine that does more than one thing at a time stalls for longer than the least that a spec may ask for.
+    /// Above the minimum that a spec allows, because a loaded machine stalls for longer than that minimum.
     static final int DETECTION_MILLIS = 1_000;
 
-    /// Short enough that the scripts of a schedule end on both sides of it.
+    /// The busy timeout, chosen so that some scripts of a schedule exceed it and some do not.
     static final int BUSY_MILLIS = 2_500;
 
     static WantedSet first(String name, Mode mode, boolean hasVolumes) {
@@ -51,7 +51,7 @@ record WantedSet(
         return new WantedSet(name, mode, hasVolumes, replicas, isChain, change, switchoverTo, epoch);
     }
 
-    /// What the user does about a fault of [Fault#isPlanned()], at its beginning or its end.
+    /// Returns the manifest after the start or the end of a planned change (see [Fault#isPlanned()]).
     WantedSet after(Fault fault, boolean begins, String node) {
         return switch (fault) {
             case ROLL_OUT -> begins ? changed() : this;
@@ -89,15 +89,15 @@ record WantedSet(
 
     String text() {
         List<String> annotations = new ArrayList<>();
-        // Who scales the node away takes this wish back as well.
+        // A scale-down that removes the switchover target also withdraws the request.
         if (nodes().contains(switchoverTo)) {
             annotations.add("redisreplicaset.io/switchover-to: " + switchoverTo);
         }
         if (allowDataLoss > 0) {
             annotations.add("redisreplicaset.io/allow-data-loss: \"" + allowDataLoss + "\"");
         }
-        // Snapshots are written all the time, so that disks matter; and a master that has lost its coordinator does not
-        // wait for long for somebody to take over.
+        // Frequent snapshots make disk faults matter. The short shutdown timeout keeps a master that has lost its
+        // coordinator from waiting long for a switchover.
         return """
                 apiVersion: redisreplicaset.io/v1alpha1
                 kind: RedisReplicaSet

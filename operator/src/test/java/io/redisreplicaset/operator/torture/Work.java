@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// What one client does, one operation after the other. To torment another data type, add it to [Home], [Counter] or
-/// [GrowingList], or its verbs here and its check to [Checker].
+/// Generates and runs one client's operations. To cover another data type, add it to [Home], [Counter] or
+/// [GrowingList], or add its verbs here and its check to [Checker].
 final class Work {
     static final List<String> QUEUES = List.of("queue:0", "queue:1");
     static final List<String> REGISTERS = List.of("register:0", "register:1", "register:2", "register:3");
 
-    /// How often each is drawn. More is pushed than taken: what is left in a queue tells of loss and order.
+    /// The weights of the operations. Pushes outnumber pops, so that the final queues reveal loss and reordering.
     private static final List<Verb> MIX = Stream.of(
                     nCopies(45, Verb.ADD),
                     nCopies(7, Verb.REMOVE),
@@ -38,7 +38,7 @@ final class Work {
     /// Longer than a failover takes, so that a reply that a quorum releases late is still read.
     private static final Duration PATIENCE = Duration.ofMillis(2_500);
 
-    /// Elements of one client have numbers of their own.
+    /// The size of each client's own range of element numbers.
     private static final long ELEMENTS_A_CLIENT = 10_000_000;
 
     private static final int REMEMBERED = 100;
@@ -123,7 +123,7 @@ final class Work {
                 () -> verb.isRead() ? read(connection, counter.reading()) : ask(connection, counter.increasing()));
     }
 
-    /// Compare-and-set, as applications do it. One that somebody else got ahead of has failed.
+    /// Compare-and-set with WATCH, MULTI and EXEC. It fails if another client writes first.
     private Operation swap(NodeConnection connection, Contact contact) {
         String register = oneOf(REGISTERS);
         long element = nextElement++;
@@ -174,7 +174,7 @@ final class Work {
         return judge(connection.call(PATIENCE, words));
     }
 
-    /// An error says that nothing was done, with the one exception that says so itself.
+    /// Classifies a reply. Any error means "not executed", except NOQUORUM, which means an unknown outcome.
     private static Answer judge(RespReply reply) {
         return switch (reply) {
             case RespReply.Text _ -> new Answer(Outcome.OK, 0);
@@ -189,7 +189,7 @@ final class Work {
         };
     }
 
-    /// What is not there reads as 0.
+    /// Runs a read command. A null reply counts as 0.
     private static Answer read(NodeConnection connection, List<String> words) throws IOException {
         RespReply reply = connection.call(PATIENCE, words);
         return reply instanceof RespReply.Absent ? new Answer(Outcome.OK, 0) : judge(reply);

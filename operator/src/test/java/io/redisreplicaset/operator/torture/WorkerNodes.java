@@ -37,7 +37,7 @@ final class WorkerNodes implements AutoCloseable {
     private final KubernetesClient client;
     private final long workersBefore;
 
-    /// @param kubeconfig that of `config/cluster/up`, which lies in the cluster's home directory
+    /// @param kubeconfig the kubeconfig of `config/cluster/up`, in the cluster's home directory
     WorkerNodes(Path kubeconfig) throws IOException {
         home = kubeconfig.toAbsolutePath().resolveSibling("");
         Config config = new ConfigBuilder(Config.fromKubeconfig(Files.readString(kubeconfig)))

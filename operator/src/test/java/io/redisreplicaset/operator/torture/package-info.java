@@ -1,5 +1,5 @@
-/// Torments a set with faults under load, and checks every acknowledged write: `make torture`, and a short run in
-/// [TortureIT]. How to read what it prints: docs/torture.md.
+/// Injects faults into a set under load, and checks every acknowledged write. `make torture` is the long run, and
+/// [TortureIT] a short one. docs/torture.md explains the output.
 ///
 /// ```
 ///   Torture ── seed ──► ScheduleDraw ──► Trial ──► SystemUnderTest: LocalSystem, ClusterSystem, SentinelSystem
@@ -13,23 +13,23 @@
 ///
 /// | file | duty |
 /// |---|---|
-/// | `Torture`, `Summary` | the command: sets side by side, one schedule after the other |
-/// | `Trial`, `TrialReport` | one schedule on one new set, from its start to the reckoning |
-/// | `Event`, `Fault`, `Target`, `Schedule`, `ScheduleDraw` | what happens when, drawn from a number |
-/// | `SchedulePlayer`, `Strike` | carries it out, and says what came about |
+/// | `Torture`, `Summary` | the command: runs schedules on several sets in parallel |
+/// | `Trial`, `TrialReport` | one schedule on one new set, from startup to the data check |
+/// | `Event`, `Fault`, `Target`, `Schedule`, `ScheduleDraw` | the faults and their times, generated from a seed |
+/// | `SchedulePlayer`, `Strike` | runs a schedule, and records the injected faults |
 /// | `SetAccess`, `Workload`, `DataCheck` | shared by both kinds of run: reach a set, load it, read its data back |
-/// | `Client`, `Work`, `Contact` | connections, and what is asked on them |
+/// | `Client`, `Work`, `Contact` | client connections and their commands |
 /// | `BusyClients` | the faults that a client causes: long and endless scripts, a paused replica |
 /// | `Subscribers`, `Notice` | subscribers on the master and the replicas; a message or keyspace event |
-/// | `Home`, `Counter`, `GrowingList` | the same work on one data type or another; a new one begins here |
-/// | `Operation`, `Masterships`, `Content` | what was asked, who was master, what is there in the end |
-/// | `Checker`, `Sequence`, and one `…Check` a kind of object | pure: what must hold |
-/// | `Violation`, `Explanation`, `LossBound`, `Shrinker` | pure: what was broken, what was allowed, what it took |
-/// | `SystemUnderTest`, `Tormented` | what can be tormented |
-/// | `WantedSet`, `Picture`, `Recoveries`, `Info` | what a user asks of a set, and what it shows of itself |
+/// | `Home`, `Counter`, `GrowingList` | the workload's commands for each data type; add new types here |
+/// | `Operation`, `Masterships`, `Content` | the client history, the masters over time, the final data |
+/// | `Checker`, `Sequence`, and one `…Check` per kind of object | pure: the invariants |
+/// | `Violation`, `Explanation`, `LossBound`, `Shrinker` | pure: violations, permitted losses, minimal schedules |
+/// | `SystemUnderTest`, `Tormented` | the systems that can be tested |
+/// | `WantedSet`, `Picture`, `Recoveries`, `Info` | the desired and the observed state of a set |
 /// | `LocalSystem`, `LocalCoordinator`, `NodePids` | a set in the local runtime |
 /// | `ClusterSystem` | a set on the development cluster |
-/// | `Links`, `NodeDisk`, `Sandbox`, `Shell` | cut links and bad disks, in a place of this run's own |
+/// | `Links`, `NodeDisk`, `Sandbox`, `Shell` | partitions and disk faults, in the run's own Linux namespaces |
 /// | `SentinelSystem` | the control: redis-server with three Sentinels must lose writes |
 ///
 /// `make torture-nodes` fails whole Kubernetes nodes, with the same clients and checker:

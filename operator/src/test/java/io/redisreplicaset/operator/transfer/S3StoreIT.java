@@ -31,13 +31,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
-/// Against a real S3 server, over TLS with a CA of its own.
+/// Tests the S3 store against a real MinIO server, over TLS with a private CA.
 final class S3StoreIT {
     private static final AwsClients.Limits SHORT_BACKOFF =
             new AwsClients.Limits(Duration.ofMinutes(3), Duration.ofMillis(2));
     private static final String ROLE = "arn:aws:iam::123456789012:role/backups";
 
-    /// A whole part, and a bit.
+    /// Slightly larger than one part of a multipart upload.
     private static final byte[] SNAPSHOT = new byte[S3Store.PART_BYTES + 1_000];
 
     private static @Nullable Minio server;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The requests on the wire, and transient faults.
+/// Tests the S3 store's HTTP requests and its handling of transient errors, against a mock server.
 final class S3StoreTest {
     private static final byte[] TWO_PARTS = new byte[S3Store.PART_BYTES + 1];
 
