@@ -38,7 +38,7 @@ public final class Changes {
     }
 
     /// Whether the command changed anything or has anything to propagate.
-    boolean areAny() {
+    public boolean areAny() {
         return count > 0 || isForced || !instead.isEmpty();
     }
 

@@ -47,7 +47,7 @@ public final class Client {
     private @Nullable LoginChallenge challenge;
     private ReplyMode replyMode = ReplyMode.ON;
     private @Nullable Transaction transaction;
-    private @Nullable SidePort sidePort;
+    private boolean isOnSidePort;
     private final WatchedKeys watched = new WatchedKeys();
     private final Subscriptions subscriptions = new Subscriptions();
     private @Nullable Tracking tracking;
@@ -96,14 +96,15 @@ public final class Client {
         return connection;
     }
 
-    public void sidePort(SidePort port) {
-        sidePort = port;
-    }
+/// Marks a client of the Sentinel port, which has its own commands and Pub/Sub channels.
+public void markOnSidePort() { isOnSidePort = true; }
+
+public boolean isOnSidePort() { return isOnSidePort; }
 
     /// Whether this is an application client on the data port, as opposed to a replication, internal or Sentinel
     /// connection. Application connections end when the node changes role.
     public boolean isOrdinary() {
-        return kind == Kind.NORMAL && !isControl() && sidePort == null;
+        return kind == Kind.NORMAL && !isControl() && !isOnSidePort;
     }
 
     /// Closes the connection on another client's request, such as CLIENT KILL. No further command runs, but replies
@@ -117,13 +118,9 @@ public final class Client {
         }
     }
 
-    public CommandTable commandsOr(CommandTable ofNode) {
-        return sidePort == null ? ofNode : sidePort.commands();
-    }
 
-    public PubSub pubSubOr(PubSub ofNode) {
-        return sidePort == null ? ofNode : sidePort.pubSub();
-    }
+
+
 
     public long createdMillis() {
         return createdMillis;

@@ -2,7 +2,7 @@ package io.redisreplicaset.datanode.command;
 
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.acl.Channels;
-import io.redisreplicaset.datanode.command.CommandSpec.Declaration;
+import io.redisreplicaset.datanode.command.Command.Declaration;
 import io.redisreplicaset.datanode.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a command's [CommandSpec], the single source of metadata for engine checks, ACL rules, COMMAND and HELP.
+/// Builds a [Command]. Its metadata is the single source for engine checks, ACL rules, COMMAND and HELP.
 public final class CommandBuilder {
     private record Subcommand(CommandBuilder facts, CommandHandler handler) {}
 
@@ -40,7 +40,7 @@ public final class CommandBuilder {
     private boolean isInternal;
     private final List<CommandDocs.Usage> usages = new ArrayList<>();
 
-    CommandBuilder(CommandGroup group, String name, int arity, String since, String summary) {
+    private CommandBuilder(CommandGroup group, String name, int arity, String since, String summary) {
         this.group = group;
         this.name = name;
         this.arity = arity;
@@ -48,7 +48,11 @@ public final class CommandBuilder {
         this.summary = summary;
     }
 
-    /// Starts the definition of a subcommand, which inherits its parent's group.
+    /// Starts the definition of a top-level command; [#named] describes the parameters.
+public static CommandBuilder define(CommandGroup group, String name, int arity, String since, String summary) {
+ return new CommandBuilder(group, name, arity, since, summary); }
+
+/// Starts the definition of a subcommand, which inherits its parent's group.
     ///
     /// @param name in lower case
     /// @param arity the argument count, including the command name; negative means "at least"
@@ -62,7 +66,7 @@ public final class CommandBuilder {
     /// categories, but not its flags.
     public static CommandBuilder like(CommandSpec other) {
         CommandDocs manual = other.docs();
-        CommandBuilder same = other.group().command(other.name(), other.arity(), manual.since(), manual.summary());
+        CommandBuilder same = define(other.group(), other.name(), other.arity(), manual.since(), manual.summary());
         same.channels = other.channels();
         same.categories = other.categories();
         same.hints = manual.hints();
@@ -210,28 +214,18 @@ public final class CommandBuilder {
     }
 
     /// Builds the command with this handler.
-    public CommandSpec runs(CommandHandler handler) {
-        return withSubcommands(build(name, group, handler));
-    }
+    public Command runs(CommandHandler handler) { return build(name, group, handler); }
 
     /// Builds a container command, which has subcommands but no handler of its own.
-    public CommandSpec container() {
-        return withSubcommands(build(name, group, null));
-    }
+    public Command container() { return build(name, group, null); }
 
-    private CommandSpec withSubcommands(CommandSpec spec) {
-        for (Subcommand sub : subcommands) {
-            String word = sub.facts().name;
-            spec.subcommands().put(word, sub.facts().build(name + "|" + word, group, sub.handler()));
-        }
-        return spec;
-    }
 
-    private CommandSpec build(String wholeName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
+
+    private Command build(String wholeName, CommandGroup itsGroup, @Nullable CommandHandler handler) {
         // A container command such as XINFO does not get its group's ACL category, because a rule for that category
         // would then apply to all of its subcommands.
         Set<Category> usual = handler == null ? Set.of() : itsGroup.categories();
-        return new CommandSpec(
+        CommandSpec spec = new CommandSpec(
                 wholeName,
                 arity,
                 flags,
@@ -252,9 +246,9 @@ public final class CommandBuilder {
                                 deprecatedSince,
                                 replacedBy,
                                 isInternal,
-                                usages)),
-                declaration,
-                replicates,
-                handler);
+                                usages)));
+Command command = new Command(spec, handler, declaration, replicates);
+for (Subcommand sub : subcommands) { String word = sub.facts().name; command.addSubcommand(word, sub.facts().build(name + "|" + word, group, sub.handler())); }
+return command;
     }
 }

@@ -33,10 +33,7 @@ public enum CommandGroup {
         this.category = category;
     }
 
-    /// Starts the definition of a command in this group; see [CommandBuilder#named].
-    public CommandBuilder command(String name, int arity, String since, String summary) {
-        return new CommandBuilder(this, name, arity, since, summary);
-    }
+
 
     /// The group's name in COMMAND DOCS.
     public String word() {

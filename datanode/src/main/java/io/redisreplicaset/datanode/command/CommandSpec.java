@@ -20,7 +20,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A command's metadata and handler, used by engine checks, ACL rules, COMMAND and HELP. Built by [CommandBuilder].
+/// A command's metadata and statistics, used by engine checks, ACL rules, COMMAND and HELP.
 public final class CommandSpec {
     private final String name;
     private final int arity;
@@ -28,23 +28,12 @@ public final class CommandSpec {
     private final List<KeySpec> keys;
     private final int elementAt;
     private final Details details;
-    private final @Nullable CommandHandler handler;
     private final Map<String, CommandSpec> subcommands = new LinkedHashMap<>();
     private final CommandStats stats;
-    private final @Nullable Declaration declaration;
-    private final @Nullable BiPredicate<ServerContext, Request> replicates;
     private final Map<Integer, CommandSpec> declared = new HashMap<>();
 
-    /// The flags outside a transaction, cached because every request needs them.
-    private final EffectiveFlags flagsOutsideMulti = new EffectiveFlags(this, null);
 
-    /// Looks up the flags declared by the script or function that a request runs.
-    @FunctionalInterface
-    public interface Declaration {
-        /// Returns null if the script declares no flags.
-        @Nullable
-        Set<ScriptFlag> of(ServerContext node, Request request);
-    }
+
 
     /// The command metadata that a typical request does not need, such as docs and the inputs of ACL checks.
     ///
@@ -66,20 +55,14 @@ public final class CommandSpec {
             int flags,
             List<KeySpec> keys,
             int elementAt,
-            Details details,
-            @Nullable Declaration declaration,
-            @Nullable BiPredicate<ServerContext, Request> replicates,
-            @Nullable CommandHandler handler) {
+            Details details) {
         this.name = name;
         this.arity = arity;
         this.flags = flags;
         this.keys = List.copyOf(keys);
         this.elementAt = elementAt;
         this.details = details;
-        this.handler = handler;
         this.stats = new CommandStats();
-        this.declaration = declaration;
-        this.replicates = replicates;
     }
 
     /// Copies a command with different flags.
@@ -90,21 +73,18 @@ public final class CommandSpec {
         this.keys = other.keys;
         this.elementAt = other.elementAt;
         this.details = other.details;
-        this.handler = other.handler;
         this.stats = other.stats;
-        this.declaration = null;
-        this.replicates = null;
     }
 
-    /// Returns this command with the flags that apply to one request. A script that declares `no-writes` counts as
-    /// read-only, so it runs while writes are paused. A script that declares flags without it counts as a write.
-    public CommandSpec as(ServerContext node, Request request) {
-        if (replicates != null && replicates.test(node, request)) {
-            return withFlags(flags | CommandFlag.MAY_REPLICATE.bit());
-        }
-        Set<ScriptFlag> scriptFlags = declaration == null ? null : declaration.of(node, request);
-        return scriptFlags == null ? this : withFlags(flagsOf(scriptFlags));
-    }
+/// This command with [CommandFlag#MAY_REPLICATE] added.
+public CommandSpec replicating() { return withFlags(flags | CommandFlag.MAY_REPLICATE.bit()); }
+
+/// This command with the flags that follow from a script's own. A `no-writes` script counts as read-only and
+/// does not wait with writes; any other counts as a write.
+public CommandSpec withScriptFlags(Set<ScriptFlag> scriptFlags) { return withFlags(flagsOf(scriptFlags)); }
+
+/// Whether the command reads or writes data, or may add to the replication stream.
+public boolean isData() { return has(CommandFlag.WRITE) || has(CommandFlag.READONLY) || has(CommandFlag.MAY_REPLICATE); }
 
     private CommandSpec withFlags(int wanted) {
         return declared.computeIfAbsent(wanted, bits -> new CommandSpec(this, bits));
@@ -153,12 +133,7 @@ public final class CommandSpec {
         return flags;
     }
 
-    /// This command's effective flags, given the client's transaction state.
-    ///
-    /// @param transaction the client's open transaction, or null
-    public EffectiveFlags within(@Nullable Transaction transaction) {
-        return transaction == null ? flagsOutsideMulti : new EffectiveFlags(this, transaction);
-    }
+
 
     public List<CommandFlag> flags() {
         List<CommandFlag> all = new ArrayList<>();
@@ -257,10 +232,7 @@ public final class CommandSpec {
         return arity >= 0 ? argumentCount == arity : argumentCount >= -arity;
     }
 
-    /// Null for a container command, which has only subcommands.
-    public @Nullable CommandHandler handler() {
-        return handler;
-    }
+
 
     public Map<String, CommandSpec> subcommands() {
         return subcommands;

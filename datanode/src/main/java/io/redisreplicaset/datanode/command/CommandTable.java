@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The command table. Looks up commands by the bytes of their name, ignoring case, without allocating a string.
 public final class CommandTable {
-    private final Map<String, CommandSpec> byName = new LinkedHashMap<>();
-    private final Map<String, CommandSpec> renamed = new HashMap<>();
-    private @Nullable CommandSpec[] slots = new @Nullable CommandSpec[256];
+    private final Map<String, Command> byName = new LinkedHashMap<>();
+    private final Map<String, Command> renamed = new HashMap<>();
+    private @Nullable Command[] slots = new @Nullable Command[256];
 
     /// The current name of the command in each slot.
     private byte[][] names = new byte[256][];
@@ -22,14 +22,14 @@ public final class CommandTable {
     /// Adds a command.
     ///
     /// @throws IllegalStateException if the name is already registered
-    public CommandTable add(CommandSpec spec) {
-        if (byName.put(spec.name(), spec) != null) {
-            throw new IllegalStateException("two commands are named " + spec.name());
+    public CommandTable add(Command command) {
+        if (byName.put(command.spec().name(), command) != null) {
+            throw new IllegalStateException("two commands are named " + command.spec().name());
         }
         if (byName.size() * 4 > slots.length) {
             placeAll(slots.length * 2);
         } else {
-            place(spec.name(), spec);
+            place(command.spec().name(), command);
         }
         return this;
     }
@@ -39,39 +39,39 @@ public final class CommandTable {
     /// @param from the lower-case name of an existing command
     /// @param to an unused lower-case name; empty to hide the command from clients
     public void rename(String from, String to) {
-        CommandSpec spec = Objects.requireNonNull(byName.remove(from), from);
-        renamed.put(from, spec);
+        Command command = Objects.requireNonNull(byName.remove(from), from);
+        renamed.put(from, command);
         if (!to.isEmpty()) {
-            byName.put(to, spec);
+            byName.put(to, command);
         }
         placeAll(slots.length);
     }
 
     private void placeAll(int length) {
-        slots = new @Nullable CommandSpec[length];
+        slots = new @Nullable Command[length];
         names = new byte[length][];
         byName.forEach(this::place);
     }
 
-    private void place(String itsName, CommandSpec spec) {
+    private void place(String itsName, Command command) {
         byte[] name = itsName.getBytes(StandardCharsets.UTF_8);
         int slot = hash(name, 0, name.length) & (slots.length - 1);
         while (slots[slot] != null) {
             slot = (slot + 1) & (slots.length - 1);
         }
-        slots[slot] = spec;
+        slots[slot] = command;
         names[slot] = name;
     }
 
     /// The command that a request names; null if there is none.
-    public @Nullable CommandSpec find(Request request) {
+    public @Nullable Command find(Request request) {
         byte[] buffer = request.buffer();
         int offset = request.offset(0);
         int length = request.length(0);
         int slot = hash(buffer, offset, length) & (slots.length - 1);
-        for (CommandSpec spec = slots[slot]; spec != null; spec = slots[slot]) {
+        for (Command command = slots[slot]; command != null; command = slots[slot]) {
             if (isName(names[slot], buffer, offset, length)) {
-                return spec;
+                return command;
             }
             slot = (slot + 1) & (slots.length - 1);
         }
@@ -79,25 +79,24 @@ public final class CommandTable {
     }
 
     /// Looks up a command from the replication stream, which uses the names before `rename-command`; null if unknown.
-    public @Nullable CommandSpec findByOriginalName(Request request) {
-        CommandSpec spec = find(request);
-        return spec == null ? renamed.get(Ascii.lowerCase(request.text(0))) : spec;
+    public @Nullable Command findByOriginalName(Request request) {
+        Command command = find(request);
+        return command == null ? renamed.get(Ascii.lowerCase(request.text(0))) : command;
     }
 
     /// Looks up a command by its lower-case name; null if unknown.
-    public @Nullable CommandSpec named(String name) {
-        return byName.get(name);
-    }
+    public @Nullable Command command(String name) { return byName.get(name); }
+
+/// The metadata of the command with this lower-case name; null if unknown.
+public @Nullable CommandSpec named(String name) { Command command = byName.get(name); return command == null ? null : command.spec(); }
 
     /// Whether a command was registered under this name, even if `rename-command` has renamed or hidden it.
     boolean hasByAnyName(String name) {
-        CommandSpec found = renamed.getOrDefault(name, byName.get(name));
-        return found != null && found.name().equals(name);
+        Command found = renamed.getOrDefault(name, byName.get(name));
+        return found != null && found.spec().name().equals(name);
     }
 
-    public Collection<CommandSpec> all() {
-        return byName.values();
-    }
+    public Collection<CommandSpec> all() { return byName.values().stream().map(Command::spec).toList(); }
 
     private static int hash(byte[] bytes, int offset, int length) {
         int hash = length;

@@ -20,7 +20,7 @@ public final class HelpText {
     }
 
     private static void listSubcommands(Invocation in) {
-        CommandSpec command = Objects.requireNonNull(in.commands().findByOriginalName(in.request()));
+        CommandSpec command = Objects.requireNonNull(in.commands().findByOriginalName(in.request())).spec();
         StringBuilder text = new StringBuilder();
         list(text, "(no subcommand)", command);
         command.subcommands().forEach((word, sub) -> list(text, word.toUpperCase(Locale.ROOT), sub));

@@ -91,12 +91,12 @@ public final class Invocation {
 
     /// The command table of the port that the client connected to.
     public CommandTable commands() {
-        return client.commandsOr(node.commands());
+        return node.commandsOf(client);
     }
 
     /// The Pub/Sub channels of the port that the client connected to.
     public PubSub pubSub() {
-        return client.pubSubOr(node.pubSub());
+        return node.pubSubOf(client);
     }
 
     public boolean isAtSentinel() {

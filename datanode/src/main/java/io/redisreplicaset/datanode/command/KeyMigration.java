@@ -49,7 +49,7 @@ public final class KeyMigration {
     }
 
     private final Target target;
-    private final WatchTable watches;
+    private final WatchedKeys.Registry watches;
     private final QueryBufferBudget budget;
     private final WatchedKeys watched = new WatchedKeys(true);
     private final List<MigratingKey> keys = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class KeyMigration {
     private boolean hasEnded;
 
     /// @param budget the heap budget that the outgoing requests are charged to
-    public KeyMigration(Target target, WatchTable watches, QueryBufferBudget budget) {
+    public KeyMigration(Target target, WatchedKeys.Registry watches, QueryBufferBudget budget) {
         this.target = target;
         this.watches = watches;
         this.budget = budget;

@@ -14,6 +14,12 @@ public interface ServerContext {
 
     PubSub pubSub();
 
+/// The command table of the port that the client connected to.
+CommandTable commandsOf(Client client);
+
+/// The Pub/Sub channels of the port that the client connected to.
+PubSub pubSubOf(Client client);
+
     WatchTable watches();
 
     Invalidations invalidations();

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.resp.Request;
 
 import io.redisreplicaset.datanode.command.BlockingKeys.DatabaseKey;
 import io.redisreplicaset.datanode.command.WatchedKeys.Watch;
@@ -13,7 +14,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Dispatches key changes to their observers: WATCH, blocked clients and CLIENT TRACKING.
-public final class WatchTable {
+public final class WatchTable implements WatchedKeys.Registry {
     private final Map<DatabaseKey, List<Watch>> watchers = new HashMap<>();
     private final BlockingKeys waits = new BlockingKeys();
     private final QueryBufferBudget budget;
@@ -37,8 +38,7 @@ public final class WatchTable {
         Watch _ = watch(client.watched(), database, key, nowMillis);
     }
 
-    /// @return the new watch, or the existing one if this watcher already watches the key
-    Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis) {
+    @Override public Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis) {
         DatabaseKey place = new DatabaseKey(database.index(), new KeyBytes(key));
         for (Watch watch : watchers.getOrDefault(place, List.of())) {
             if (watch.watcher == watcher) {
@@ -59,7 +59,7 @@ public final class WatchTable {
         unwatchAll(client.watched());
     }
 
-    void unwatchAll(WatchedKeys watcher) {
+    @Override public void unwatchAll(WatchedKeys watcher) {
         for (Watch watch : watcher.keys()) {
             budget.free(watch.key);
             strictWatches -= watcher.isStrict() ? 1 : 0;
@@ -81,15 +81,14 @@ public final class WatchTable {
         notifyWatchers(database, key, offset, length);
     }
 
-    /// Called after each command. If the command changed anything, marks all its keys as modified for any MIGRATE
-    /// that watches them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by
-    /// one.
-    public void afterCommand(Invocation in) {
-        if (strictWatches == 0 || !in.changes().areAny() || in.spec().has(CommandFlag.RUNS_SCRIPT)) {
+    /// Called after a command that changed anything. Strict watches treat all its key arguments as modified,
+    /// whatever it signaled. Scripts are skipped because their commands are handled individually.
+    public void afterWrite(CommandSpec spec, Request request, Database database) {
+        if (strictWatches == 0  || spec.has(CommandFlag.RUNS_SCRIPT)) {
             return;
         }
-        in.spec().findKeys(in.request(), keyIndex -> {
-            DatabaseKey place = new DatabaseKey(in.database().index(), new KeyBytes(in.bytes(keyIndex)));
+        spec.findKeys(request, keyIndex -> {
+            DatabaseKey place = new DatabaseKey(database.index(), new KeyBytes(request.bytes(keyIndex)));
             for (Watch watch : watchers.getOrDefault(place, List.of())) {
                 if (watch.watcher.isStrict()) {
                     watch.touch();

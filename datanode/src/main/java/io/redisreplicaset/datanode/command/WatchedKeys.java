@@ -1,11 +1,19 @@
 package io.redisreplicaset.datanode.command;
+import io.redisreplicaset.datanode.keyspace.Database;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// The keys watched by one client or one MIGRATE, and whether any of them was modified.
 public final class WatchedKeys {
-    /// A watch on one key.
+    /// The table that reports key changes to their watchers.
+public interface Registry {
+/// @return the new watch, or the existing one if this watcher already watches the key
+Watch watch(WatchedKeys watcher, Database database, byte[] key, long nowMillis);
+
+void unwatchAll(WatchedKeys watcher); }
+
+/// A watch on one key.
     static final class Watch {
         final WatchedKeys watcher;
         final int database;

@@ -11,6 +11,7 @@
 ///
 /// | command definition | responsibility |
 /// |---|---|
+/// | [Command] | an entry of the command table |
 /// | [CommandSpec], [CommandHandler] | a command's metadata; its implementation |
 /// | [CommandBuilder], [CommandGroup] | declares the metadata; the command group, which starts a declaration |
 /// | [CommandFlag], [KeySpec] | flags for the engine's checks; the positions of key arguments |

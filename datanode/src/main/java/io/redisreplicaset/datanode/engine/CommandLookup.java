@@ -1,7 +1,7 @@
 package io.redisreplicaset.datanode.engine;
 
 import io.redisreplicaset.datanode.command.Client;
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.ServerContext;
@@ -28,36 +28,36 @@ final class CommandLookup {
 
     /// Looks up the command or subcommand that a script calls; null if unknown.
     @Nullable
-    CommandSpec known(Request request) {
-        CommandSpec spec = commands.find(request);
-        return spec == null || spec.subcommands().isEmpty() || request.count() == 1
-                ? spec
-                : spec.subcommand(request.text(1));
+    Command known(Request request) {
+        Command command = commands.find(request);
+        return command == null || !command.hasSubcommands() || request.count() == 1
+                ? command
+                : command.subcommand(request.text(1));
     }
 
     /// Looks up the command or subcommand of a client's request.
     ///
     /// @throws ErrorReply the command is unknown
-    CommandSpec find(Client client, Request request) {
-        CommandSpec spec = client.isUpstream()
+    Command find(Client client, Request request) {
+        Command command = client.isUpstream()
                 ? commands.findByOriginalName(request)
-                : client.commandsOr(commands).find(request);
-        if (spec == null) {
+                : node.commandsOf(client).find(request);
+        if (command == null) {
             if (request.is(0, "post") || request.is(0, "host:")) {
                 rejectHttpRequest(client);
             }
             throw unknownCommand(request);
         }
-        if (!spec.subcommands().isEmpty() && request.count() > 1) {
-            CommandSpec sub = spec.subcommand(request.text(1));
+        if (command.hasSubcommands() && request.count() > 1) {
+            Command sub = command.subcommand(request.text(1));
             if (sub == null) {
                 throw ErrorReply.unknownSubcommand(
                         shortened(request.text(1), MAX_ECHOED_BYTES),
-                        spec.name().toUpperCase(Locale.ROOT));
+                        command.spec().name().toUpperCase(Locale.ROOT));
             }
-            spec = sub;
+            command = sub;
         }
-        return spec;
+        return command;
     }
 
     /// Disconnects a client that sent HTTP: a cross-protocol attack through a browser could put commands in the body.

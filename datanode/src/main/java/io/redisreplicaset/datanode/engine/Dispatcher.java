@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.Command;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import io.redisreplicaset.datanode.command.BlockReason;
 import io.redisreplicaset.datanode.command.Client;
@@ -40,22 +42,14 @@ final class Dispatcher {
     private final Clock clock;
     private final Client serverClient;
     private final EngineCore core;
-    private final RequestProgress progress = new RequestProgress();
+    private final ScriptYield scriptYield; private final RequestProgress progress;
 
     /// The reusable invocation for commands that a script calls.
     private final Invocation scripted;
 
     private Burst burst;
 
-    /// True during end-of-iteration work, when no socket is being read. Only then can a long script re-enter the
-    /// event loop to serve other clients.
-    private boolean isBetweenIterations;
-
-    /// True while a script has yielded to serve other clients.
-    private boolean servesDuringScript;
-
-    /// True while other clients wait for the running script, instead of getting `-BUSY`.
-    private boolean holdsClients;
+    
 
     /// Caches `latency-tracking`, which every command checks.
     private boolean tracksLatencies;
@@ -103,13 +97,13 @@ final class Dispatcher {
         this.clock = core.clock();
         this.serverClient = serverClient;
         this.core = core;
-        this.burst = new Burst();
+        this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst); this.progress = scriptYield.progress(); this.burst = new Burst();
         this.scripted = newInvocation();
         scripted.servesScripts();
     }
 
     private Invocation newInvocation() {
-        CommandSpec placeholder = CommandGroup.SERVER.command("none", 1, "", "").container();
+        CommandSpec placeholder = define(CommandGroup.SERVER, "none", 1, "", "").container().spec();
         return new Invocation(node, expiry, serverClient, placeholder, new RespWriter(16));
     }
 
@@ -160,17 +154,16 @@ final class Dispatcher {
         int replyMark = replyTarget.length();
         CommandSpec spec = null;
         try {
-            spec = lookup.find(client, request);
+            Command command = lookup.find(client, request); spec = command.spec();
             if (!spec.acceptsArity(request.count())) {
                 throw ErrorReply.wrongArity(spec.name());
             }
             if (request.hasOffHeap()) {
                 request = admission.readableBy(spec, client, request);
             }
-            spec = spec.as(node, request);
-            EffectiveFlags flags = spec.within(client.transaction());
-            admission.admit(client, flags, request, servesDuringScript, burst.lastNanos);
-            if (!servesDuringScript) {
+            EffectiveFlags flags = command.flagsFor(node, request, client.transaction()); spec = flags.spec();
+            admission.admit(client, flags, request, scriptYield.isActive(), burst.lastNanos);
+            if (!scriptYield.isActive()) {
                 node.invalidations().beforeCommand(client);
                 replyMark = replyTarget.length();
             }
@@ -182,11 +175,11 @@ final class Dispatcher {
             }
             if (flags.isQueued()) {
                 queue(client, spec, request, replyTarget);
-            } else if (servesDuringScript) {
-                call(client, spec, request, replyTarget, burst.invocation, false);
+            } else if (scriptYield.isActive()) {
+                call(client, command, spec, request, replyTarget, burst.invocation);
             } else {
                 progress.begin();
-                call(client, spec, request, replyTarget, burst.invocation, false);
+                call(client, command, spec, request, replyTarget, burst.invocation);
                 commit(client, spec, replyTarget, replyMark);
             }
         } catch (ErrorReply refused) {
@@ -200,7 +193,7 @@ final class Dispatcher {
         if (!client.isBlocked() && (client.replyMode() != Client.ReplyMode.ON || isMuted)) {
             burst.muted.advanceReplyMode(client, reply, isMuted);
         }
-        if (!servesDuringScript) {
+        if (!scriptYield.isActive()) {
             node.invalidations().afterCommand(client, spec);
         }
         if (burst.lastNanos - burst.readNanos >= CLOCK_READING_NANOS) {
@@ -238,10 +231,10 @@ final class Dispatcher {
         if (pause.holds(flags, burst.nowMillis) && mayWait(client, spec) && !client.isControl()) {
             return BlockReason.Until.END_OF_PAUSE;
         }
-        if (servesDuringScript && holdsClients && waitsForScript(client, spec)) {
+        if (scriptYield.holds(client, spec)) {
             return BlockReason.Until.END_OF_TURN;
         }
-        if (servesDuringScript && !spec.has(CommandFlag.ALLOW_BUSY)) {
+        if (scriptYield.isActive() && !spec.has(CommandFlag.ALLOW_BUSY)) {
             // EXEC also gets -BUSY, although its commands were queued before the script began.
             throw node.scripts().busy();
         }
@@ -258,7 +251,7 @@ final class Dispatcher {
                 && core.writeThrottle().holds(request)) {
             return BlockReason.Until.MEMORY_IS_FREE;
         }
-        return !isBetweenIterations && runsScript(client, flags) ? BlockReason.Until.END_OF_TURN : null;
+        return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_TURN : null;
     }
 
     private static boolean mayWait(Client client, CommandSpec spec) {
@@ -274,11 +267,7 @@ final class Dispatcher {
                         || (flags.has(CommandFlag.RUNS_SCRIPT) && flags.has(CommandFlag.MAY_REPLICATE)));
     }
 
-    /// Until `busy-reply-threshold`, all requests wait for a running script, except logins and internal traffic.
-    private static boolean waitsForScript(Client client, CommandSpec spec) {
-        boolean isOfTheSet = client.isControl() || spec.has(CommandFlag.NO_AUTH) || spec.has(CommandFlag.STEERS);
-        return !client.isReplica() && !client.isUpstream() && !(isOfTheSet && spec.has(CommandFlag.ALLOW_BUSY));
-    }
+
 
     private static boolean runsScript(Client client, EffectiveFlags flags) {
         return flags.has(CommandFlag.RUNS_SCRIPT) && !flags.isQueued() && !client.isUpstream();
@@ -293,63 +282,28 @@ final class Dispatcher {
         reply.simple("QUEUED");
     }
 
-    boolean isBetweenIterations() {
-        return isBetweenIterations;
-    }
+
 
     void betweenIterations(boolean value) {
-        isBetweenIterations = value;
+        scriptYield.betweenIterations(value);
         burst.invocation.releaseRequest();
         burst.nested.releaseRequest();
         scripted.releaseRequest();
     }
 
-    /// Whether requests are run in the middle of a script.
-    boolean servesDuringScript() {
-        return servesDuringScript;
-    }
 
-    /// Whether the current request has written yet. While a script yields, this refers to the script's request.
-    boolean hasChanged() {
-        return progress.hasChanged();
-    }
 
-    /// If this master was demoted during the request, lets the request continue only if it has already written.
-    ///
-    /// @throws ErrorReply the master was demoted before the request's first write
-    void requireMayChange() {
-        if (!progress.mayChange()) {
-            throw new ErrorReply("READONLY This node is not the master of its set");
-        }
-    }
 
-    /// Records the start of a script, and returns when the first script of the current request began.
-    long scriptBegins(long nowNanos) {
-        return progress.scriptBegins(nowNanos);
-    }
 
-    void holdsClients(boolean holds) {
-        holdsClients = holds;
-    }
 
-    /// Serves other clients during a script, then restores the script's state. Only the node's role may have changed.
-    void serveDuringScript(Runnable served) {
-        Burst ofScript = burst;
-        boolean wroteHistory = node.replication().producesStream();
-        burst = new Burst();
-        readClocks();
-        servesDuringScript = true;
-        isBetweenIterations = false;
-        try {
-            served.run();
-        } finally {
-            isBetweenIterations = true;
-            servesDuringScript = false;
-            burst = ofScript;
-            progress.resumed(wroteHistory, node.replication().producesStream());
-            propagation.staysOpen(progress.isOrphaned());
-        }
-    }
+
+
+
+
+
+ScriptYield scriptYield() { return scriptYield; }
+
+private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; burst = new Burst(); readClocks(); try { requests.run(); } finally { burst = interrupted; } }
 
     CommandLookup lookup() {
         return lookup;
@@ -358,11 +312,11 @@ final class Dispatcher {
     /// Runs a command called by a script. Its duration also counts toward the script's.
     ///
     /// @return the monotonic time at which the command ended
-    long runForScript(Client client, CommandSpec spec, Request request, RespWriter reply) {
+    long runForScript(Client client, Command command, Request request, RespWriter reply) {
         long began = burst.lastNanos;
         int mark = reply.length();
         burst.lastNanos = clock.nanos();
-        call(client, spec, request, reply, scripted, true);
+        call(client, command, command.spec(), request, reply, scripted);
         long ended = burst.lastNanos;
         burst.lastNanos = began;
         if (reply.length() == mark) {
@@ -371,17 +325,16 @@ final class Dispatcher {
         return ended;
     }
 
-    private void call(
-            Client client, CommandSpec spec, Request request, RespWriter reply, Invocation in, boolean inTransaction) {
+    private void call(Client client, Command command, CommandSpec spec, Request request, RespWriter reply, Invocation in) {
         client.lastCommand(spec);
         // Each queued command gets here separately, so EXEC's combined flags are not needed.
-        burst.touchedData |= spec.within(null).isData();
-        CommandHandler handler = spec.handler();
+        burst.touchedData |= spec.isData();
+        CommandHandler handler = command.handler();
         if (handler == null) {
             throw ErrorReply.wrongArity(spec.name());
         }
         in.begin(client, spec, request, reply, burst.nowMillis, burst.lastNanos);
-        if (inTransaction) {
+        if (!in.equals(burst.invocation)) {
             in.inTransaction();
         }
         if (spec.has(CommandFlag.RUNS_SCRIPT)) {
@@ -437,7 +390,7 @@ final class Dispatcher {
 
     private void finish(Client client, CommandSpec spec, Request request, Invocation in) {
         node.keyspace().endCommand();
-        node.watches().afterCommand(in);
+        if (in.changes().areAny()) { node.watches().afterWrite(spec, request, in.database()); }
         if (spec.has(CommandFlag.READONLY) && !spec.has(CommandFlag.RUNS_SCRIPT)) {
             node.invalidations().recordRead(client, spec, request);
         }
@@ -447,7 +400,7 @@ final class Dispatcher {
         }
         propagation.gather(in);
         if (!client.isUpstream()) {
-            if (!servesDuringScript && (in.dirty() > 0 || propagation.hasGathered())) {
+            if (!scriptYield.isActive() && (in.dirty() > 0 || propagation.hasGathered())) {
                 progress.changed();
             }
             // On a writable replica, keys written by its own clients must expire locally. The WRITE check excludes
@@ -484,7 +437,7 @@ final class Dispatcher {
         Client client = exec.client();
         long dirty = 0;
         for (Transaction.Queued queued : transaction.commands()) {
-            requireMayChange();
+            scriptYield.requireMayChange();
             if (queued.spec().has(CommandFlag.CHANGES_ROLE)) {
                 // Propagate the earlier writes before the role changes.
                 propagation.commit(false);
@@ -496,7 +449,7 @@ final class Dispatcher {
                 exec.reply().replaceWithError(mark, denied.text());
                 continue;
             }
-            call(client, queued.spec(), queued.request(), exec.reply(), burst.nested, true);
+            Command command = lookup.find(client, queued.request()); call(client, command, queued.spec(), queued.request(), exec.reply(), burst.nested);
             if (exec.reply().length() == mark && !burst.muted.isDiscarded(exec.reply())) {
                 // CLIENT REPLY and REPLCONF may send no reply, which would misalign the EXEC array.
                 exec.reply().nil();

@@ -35,14 +35,14 @@ public final class Engine {
     private static final int MAX_GATHERED_BYTES = 1024 * 1024;
 
     private final EngineCore core;
-    private final Parts parts;
+    private final EnginePorts ports;
     private final ActiveExpireCycle sweeps;
     private final Eviction eviction;
     private final ClientEviction clientEviction;
     private final PauseGate pause = new PauseGate();
     private final ConnectionLimit limit;
     private final Monitors monitors;
-    private final Dispatcher dispatcher;
+    private final ServerContext node; private final Dispatcher dispatcher; private final ScriptYield scriptYield;
     private final Scripts scripts;
     private RespWriter replies;
     private Runnable connections = () -> {};
@@ -61,69 +61,51 @@ public final class Engine {
     private long nextTickNanos;
     private boolean wantsSample;
 
-    /// The components that use sockets and files.
-    ///
-    /// @param all the event-loop tasks, in execution order
-    /// @param info the contributors of INFO fields
-    public record Parts(
-            ReplicationControl replication,
-            SnapshotControl snapshots,
-            ConfigControl config,
-            MembershipControl membership,
-            MigrationControl migration,
-            ProcessControl process,
-            ServerState circumstances,
-            List<EventLoopTask> all,
-            List<InfoSource> info) {
-        public Parts {
-            all = List.copyOf(all);
-            info = List.copyOf(info);
-        }
-    }
+
 
     /// @param serverClient a placeholder client that represents the server itself
-    public Engine(EngineCore core, CommandTable commands, Parts parts, Client serverClient) {
+    public Engine(EngineCore core, CommandTable commands, EnginePorts ports, Client serverClient) {
         this.core = core;
         this.replies = newReplies();
-        this.parts = parts;
+        this.ports = ports;
         this.reclaimer = new MemoryReclaimer(core);
         this.prefetch = new PipelinePrefetcher(core.keyspace(), commands);
         this.iterationTimer = new EventLoopTimer(core.clock(), core.stats());
-        this.limit = new ConnectionLimit(core, parts.membership().isMember());
+        this.limit = new ConnectionLimit(core, ports.membership().isMember());
         this.monitors = new Monitors(core.clients());
         // While writes are paused the offset must not advance, so expiry and eviction stop too.
-        BooleanSupplier deletionsSuspended = () -> !parts.replication().producesStream()
+        BooleanSupplier deletionsSuspended = () -> !ports.replication().producesStream()
                 || core.aofBuffer().isReplaying()
                 || pause.isPaused(core.clock().unixMillis())
-                || parts.circumstances().gate().isClosed(core.clock().nanos());
-        BooleanSupplier sweepsAsReplica = () -> parts.replication().isReplica()
+                || ports.state().gate().isClosed(core.clock().nanos());
+        BooleanSupplier sweepsAsReplica = () -> ports.replication().isReplica()
                 && !core.aofBuffer().isReplaying()
                 && !pause.isPaused(core.clock().unixMillis());
 
         core.runtimeState().streamIsHeldWhile(deletionsSuspended);
         Expiry expiry = new Expiry(core, deletionsSuspended, sweepsAsReplica);
         this.sweeps = new ActiveExpireCycle(core, expiry);
-        this.eviction = new Eviction(core, deletionsSuspended, parts, pause);
+        this.eviction = new Eviction(core, deletionsSuspended, ports, pause);
         this.clientEviction = new ClientEviction(core, this::remove);
         core.pressure()
                 .connect(
                         clientEviction,
                         () -> appliesUpstream || core.loadProgress().isUnderWay());
-        Admission admission = new Admission(parts.circumstances(), core, eviction::evictIfNeeded);
-        ServerContext node = new EngineNode(core, commands, parts, this::control, this::scripts);
+        Admission admission = new Admission(ports.state(), core, eviction::evictIfNeeded);
+        this.node = new EngineNode(core, commands, ports, this::control, this::scripts);
         this.dispatcher = new Dispatcher(core, node, expiry, admission, pause, monitors, serverClient);
-        this.parked = new ParkedClients(core, parts, pause, admission, new ServiceOfParked(), unblocked);
+        this.scriptYield = dispatcher.scriptYield(); this.parked = new ParkedClients(core, ports, pause, admission, new ServiceOfParked(), unblocked);
         this.blocked = new BlockedClients(core, dispatcher, parked, unblocked);
         this.clientHandoff = new ClientHandoff(core, node);
-        this.isolated = new IsolatedClients(core, parts.circumstances(), blocked);
-        ScriptMember member = parts.circumstances().gate().scriptMember().orElse(null);
-        ScriptWatch watch = new ScriptWatch(core, dispatcher, parts.process(), member, this::yieldFromScript);
-        this.scripts = new Scripts(core, admission, dispatcher, parts.process(), watch);
+        this.isolated = new IsolatedClients(core, ports.state(), blocked);
+        ScriptMember member = ports.state().gate().scriptMember().orElse(null);
+        ScriptWatch watch = new ScriptWatch(core, scriptYield, ports.process(), member, this::yieldFromScript);
+        this.scripts = new Scripts(core, admission, dispatcher, ports.process(), watch);
         this.info = new InfoReport(
                 core,
                 commands,
-                Stream.concat(parts.info().stream(), Stream.of(scripts, expiry)).toList());
-        this.control = new EngineControl(core, parts.process(), dispatcher, pause, parked, blocked, expiry, info);
+                Stream.concat(ports.info().stream(), Stream.of(scripts, expiry)).toList());
+        this.control = new EngineControl(core, ports.process(), dispatcher, pause, parked, blocked, expiry, info);
         this.nextTickNanos = core.clock().nanos();
     }
 
@@ -145,9 +127,9 @@ public final class Engine {
     private void yieldFromScript() {
         RespWriter ofTheScript = replies;
         replies = newReplies();
-        dispatcher.holdsClients(!scripts.refusesClients());
-        dispatcher.serveDuringScript(() -> {
-            if (parts.membership().isMember()) {
+        scriptYield.holdClients(!scripts.refusesClients());
+        scriptYield.serve(() -> {
+            if (ports.membership().isMember()) {
                 serveSetDuringScript();
             }
             connections.run();
@@ -160,7 +142,7 @@ public final class Engine {
     private void serveSetDuringScript() {
         long now = core.clock().nanos();
         core.busy().markResponsive(now);
-        for (EventLoopTask part : parts.all()) {
+        for (EventLoopTask part : ports.tasks()) {
             part.duringScript(now);
         }
         parked.serveDuringScript(scripts.refusesClients(), now);
@@ -190,7 +172,7 @@ public final class Engine {
         client.announcesThrough(core.replyGate()::announce);
         limit.connecting(client);
         core.clients().add(client);
-        parts.all().forEach(part -> part.onClientConnected(client));
+        ports.tasks().forEach(part -> part.onClientConnected(client));
         return client;
     }
 
@@ -199,7 +181,7 @@ public final class Engine {
         core.clients().remove(client);
         core.memoryUse().recount(client, true);
         limit.onDisconnect(client);
-        client.pubSubOr(core.pubSub()).unsubscribeAll(client);
+        node.pubSubOf(client).unsubscribeAll(client);
         core.watches().unwatchAll(client);
         core.invalidations().stop(client);
         core.replyGate().forget(client);
@@ -209,7 +191,7 @@ public final class Engine {
         if (client.isMonitor()) {
             monitors.recount();
         }
-        parts.all().forEach(part -> part.onClientDisconnected(client));
+        ports.tasks().forEach(part -> part.onClientDisconnected(client));
         client.unblock();
         client.endRetry();
         client.transaction(null);
@@ -247,7 +229,7 @@ public final class Engine {
     /// @return whether the client's next request may run; false if the client is now blocked, postponed or closing
     public boolean run(Client client, Request request) {
         if (request.count() == 0 && client.isReplica()) {
-            parts.replication().recordKeepalive(client);
+            ports.replication().recordKeepalive(client);
             return true;
         }
         if (limit.refuses(client, request)) {
@@ -268,7 +250,7 @@ public final class Engine {
             parked.add(client);
             return false;
         }
-        if (!dispatcher.servesDuringScript()) {
+        if (!scriptYield.isActive()) {
             blocked.serve();
         }
         if (replies.totalBytes() > MAX_GATHERED_BYTES && !client.isReplica()) {
@@ -337,7 +319,7 @@ public final class Engine {
 
     /// Why the stream from the upstream must wait; empty if it need not.
     public String upstreamHoldReason() {
-        if (dispatcher.servesDuringScript()) {
+        if (scriptYield.isActive()) {
             return SCRIPT_HOLDS_UPSTREAM;
         }
         if (core.aofBuffer().holdsUpstream()) {
@@ -350,7 +332,7 @@ public final class Engine {
     }
 
     public boolean isInScript() {
-        return dispatcher.servesDuringScript();
+        return scriptYield.isActive();
     }
 
     /// Begins a batch of commands received together from the upstream.
@@ -395,7 +377,7 @@ public final class Engine {
         if (wantsToEvict()) {
             eviction.evictIfNeeded();
         }
-        for (EventLoopTask part : parts.all()) {
+        for (EventLoopTask part : ports.tasks()) {
             part.endOfIteration(now);
         }
         blocked.serve();
@@ -415,8 +397,8 @@ public final class Engine {
     /// whose writes are not in the stream yet. Messages published locally on a replica depend on no write and do
     /// not wait.
     private void stampAnnouncements() {
-        if (core.replyGate().hasUnstamped() && !dispatcher.servesDuringScript()) {
-            boolean isLocal = parts.replication().isReplica() && !appliedUpstreamInIteration;
+        if (core.replyGate().hasUnstamped() && !scriptYield.isActive()) {
+            boolean isLocal = ports.replication().isReplica() && !appliedUpstreamInIteration;
             core.replyGate()
                     .stamp(isLocal ? 0 : core.stream().offset(), core.clock().nanos());
         }
@@ -442,7 +424,7 @@ public final class Engine {
         eviction.evictIfNeeded();
         reclaimer.tick(nowNanos);
         sweeps.sweep(nowNanos);
-        for (EventLoopTask part : parts.all()) {
+        for (EventLoopTask part : ports.tasks()) {
             part.tick(nowNanos);
         }
         core.clients().all().stream()
@@ -465,7 +447,7 @@ public final class Engine {
         nanos = Math.min(nanos, reclaimer.untilNextNanos(now));
         nanos = Math.min(nanos, sweeps.untilNextNanos(now));
         nanos = Math.min(nanos, blocked.nextEndNanos(now));
-        for (EventLoopTask part : parts.all()) {
+        for (EventLoopTask part : ports.tasks()) {
             nanos = Math.min(nanos, part.nanosUntilNextRun(now));
         }
         return nanos;
@@ -529,6 +511,6 @@ public final class Engine {
     }
 
     public SnapshotControl snapshots() {
-        return parts.snapshots();
+        return ports.snapshots();
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.Client;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.AccessControl;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
 final class EngineNode implements ServerContext {
     private final EngineCore core;
     private final CommandTable commands;
-    private final Engine.Parts parts;
+    private final EnginePorts ports;
     private final Supplier<NodeControl> control;
     private final Supplier<ScriptControl> scripts;
 
@@ -39,12 +40,12 @@ final class EngineNode implements ServerContext {
     EngineNode(
             EngineCore core,
             CommandTable commands,
-            Engine.Parts parts,
+            EnginePorts ports,
             Supplier<NodeControl> control,
             Supplier<ScriptControl> scripts) {
         this.core = core;
         this.commands = commands;
-        this.parts = parts;
+        this.ports = ports;
         this.control = control;
         this.scripts = scripts;
     }
@@ -68,6 +69,10 @@ final class EngineNode implements ServerContext {
     public PubSub pubSub() {
         return core.pubSub();
     }
+
+@Override public CommandTable commandsOf(Client client) { return client.isOnSidePort() ? ports.sidePort().orElseThrow().commands() : commands; }
+
+@Override public PubSub pubSubOf(Client client) { return client.isOnSidePort() ? ports.sidePort().orElseThrow().pubSub() : pubSub(); }
 
     @Override
     public WatchTable watches() {
@@ -131,12 +136,12 @@ final class EngineNode implements ServerContext {
 
     @Override
     public ReplicationControl replication() {
-        return parts.replication();
+        return ports.replication();
     }
 
     @Override
     public SnapshotControl snapshots() {
-        return parts.snapshots();
+        return ports.snapshots();
     }
 
     @Override
@@ -146,17 +151,17 @@ final class EngineNode implements ServerContext {
 
     @Override
     public ConfigControl config() {
-        return parts.config();
+        return ports.config();
     }
 
     @Override
     public MembershipControl membership() {
-        return parts.membership();
+        return ports.membership();
     }
 
     @Override
     public MigrationControl migration() {
-        return parts.migration();
+        return ports.migration();
     }
 
     @Override

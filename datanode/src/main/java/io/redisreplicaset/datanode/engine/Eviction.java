@@ -38,7 +38,7 @@ final class Eviction {
     private boolean isBehind;
 
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
-    Eviction(EngineCore core, BooleanSupplier deletionsSuspended, Engine.Parts parts, PauseGate pause) {
+    Eviction(EngineCore core, BooleanSupplier deletionsSuspended, EnginePorts ports, PauseGate pause) {
         this.use = core.memoryUse();
         this.throttle = core.writeThrottle();
         this.stream = core.stream();
@@ -50,16 +50,16 @@ final class Eviction {
         this.latency = core.latency();
         this.deletions = new ServerDeletions(core);
         this.clock = core.clock();
-        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(core, parts, pause);
+        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(core, ports, pause);
         // Sample keys with a fast generator: SecureRandom would dominate the cost of an eviction.
         this.pool = new EvictionPool(
                 core.keyspace(), new SplittableRandom(core.clock().nanos()));
     }
 
-    private static boolean evictsAsReplica(EngineCore core, Engine.Parts parts, PauseGate pause) {
+    private static boolean evictsAsReplica(EngineCore core, EnginePorts ports, PauseGate pause) {
         return !core.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)
-                && parts.replication().isReplica()
-                && !parts.membership().isMember()
+                && ports.replication().isReplica()
+                && !ports.membership().isMember()
                 && !core.isLoading()
                 && !core.loadProgress().isUnderWay()
                 && !pause.isPaused(core.clock().unixMillis());

@@ -42,14 +42,14 @@ final class ParkedClients {
 
     ParkedClients(
             EngineCore core,
-            Engine.Parts parts,
+            EnginePorts ports,
             PauseGate pause,
             Admission admission,
             Service service,
             UnblockedClients unblocked) {
         this.unblocked = unblocked;
         this.core = core;
-        this.process = parts.process();
+        this.process = ports.process();
         this.pause = pause;
         this.admission = admission;
         this.service = service;

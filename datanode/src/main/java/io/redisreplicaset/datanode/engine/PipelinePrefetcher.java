@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.Command;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.CommandSpec;
@@ -54,7 +55,7 @@ final class PipelinePrefetcher {
     }
 
     private void noteKeys(Request request) {
-        CommandSpec spec = commands.find(request);
+        Command command = commands.find(request); CommandSpec spec = command == null ? null : command.spec();
         if (spec == null || !spec.acceptsArity(request.count())) {
             return;
         }

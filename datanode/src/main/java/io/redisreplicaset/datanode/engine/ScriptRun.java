@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.Command;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.CommandFlag;
@@ -101,11 +102,10 @@ final class ScriptRun implements ScriptHost {
         // Check the time limits on each call: a loop over slow commands runs too few Lua instructions to trigger the
         // periodic check.
         watch.check(this, lastCommandEndNanos);
-        CommandSpec spec = dispatcher.lookup().known(request);
-        if (spec == null) {
+        Command command = dispatcher.lookup().known(request); if (command == null) {
             throw refused("ERR Unknown Redis command called from script");
         }
-        try {
+        CommandSpec spec = command.spec(); try {
             requireAllowed(spec, request);
         } catch (ErrorReply refused) {
             spec.stats().rejected();
@@ -116,7 +116,7 @@ final class ScriptRun implements ScriptHost {
             core.busy().work(BusyClock.Work.WRITING_SCRIPT);
         }
         client.protocol(reply.protocol());
-        lastCommandEndNanos = dispatcher.runForScript(client, spec, request, reply);
+        lastCommandEndNanos = dispatcher.runForScript(client, command, request, reply);
         if (spec.has(CommandFlag.READONLY)) {
             // Client tracking uses the script's declared keys, since the caller does not know which keys it read.
             core.invalidations().recordRead(caller, in.spec(), in.request());
@@ -144,7 +144,7 @@ final class ScriptRun implements ScriptHost {
             throw new ErrorReply("ERR Can not execute the command on a stale replica");
         }
         if (writes || spec.has(CommandFlag.MAY_REPLICATE)) {
-            dispatcher.requireMayChange();
+            dispatcher.scriptYield().requireMayChange();
             if (!caller.isUpstream()) {
                 core.requirePropagationBudget();
             }
@@ -180,11 +180,10 @@ final class ScriptRun implements ScriptHost {
 
     @Override
     public boolean mayRun(Request request) {
-        @Nullable CommandSpec spec = dispatcher.lookup().known(request);
-        if (spec == null) {
+        Command command = dispatcher.lookup().known(request); if (command == null) {
             throw new ScriptFailure("ERR Invalid command passed to redis.acl_check_cmd()");
         }
-        return core.access().denial(caller.user(), spec, request) == null;
+        return core.access().denial(caller.user(), command.spec(), request) == null;
     }
 
     @Override

@@ -33,7 +33,7 @@ final class ScriptWatch {
     }
 
     private final EngineCore core;
-    private final Dispatcher dispatcher;
+    private final ScriptYield scriptYield;
     private final ProcessControl process;
     private final @Nullable ScriptMember member;
     private final BusyLimits limits;
@@ -54,12 +54,12 @@ final class ScriptWatch {
     /// @param serveOthers runs the event loop once
     ScriptWatch(
             EngineCore core,
-            Dispatcher dispatcher,
+            ScriptYield scriptYield,
             ProcessControl process,
             @Nullable ScriptMember member,
             Runnable serveOthers) {
         this.core = core;
-        this.dispatcher = dispatcher;
+        this.scriptYield = scriptYield;
         this.process = process;
         this.member = member;
         this.limits = BusyLimits.of(core.settings());
@@ -69,7 +69,7 @@ final class ScriptWatch {
     void begin(long nowNanos) {
         beganNanos = nowNanos;
         servedNanos = nowNanos;
-        requestBeganNanos = dispatcher.scriptBegins(nowNanos);
+        requestBeganNanos = scriptYield.progress().scriptBegins(nowNanos);
         isKilledByUser = false;
         kill = null;
         core.busy().work(BusyClock.Work.SCRIPT);
@@ -122,7 +122,7 @@ final class ScriptWatch {
     ///
     /// @throws ScriptKilledException the script must end
     void check(ScriptRun run, long nowNanos) {
-        if (!dispatcher.isBetweenIterations()) {
+        if (!scriptYield.isPossible()) {
             return;
         }
         long ranMillis = NANOSECONDS.toMillis(nowNanos - requestBeganNanos);
@@ -149,7 +149,7 @@ final class ScriptWatch {
     /// @return the time after the wait
     long awaitLease(ScriptRun run) {
         long nowNanos = core.clock().nanos();
-        while (member != null && dispatcher.isBetweenIterations() && member.awaitsLease(nowNanos)) {
+        while (member != null && scriptYield.isPossible() && member.awaitsLease(nowNanos)) {
             serve(run, phase == Phase.UNDISTURBED ? Phase.HOLDS_CLIENTS : phase, nowNanos);
             nowNanos = servedNanos;
         }
@@ -200,7 +200,7 @@ final class ScriptWatch {
         }
         if (member != null && phase != Phase.UNDISTURBED && waitedMillis >= timeoutMillis / 2) {
             ScriptMember master = member;
-            dispatcher.serveDuringScript(() -> master.resign(nowNanos));
+            scriptYield.serve(() -> master.resign(nowNanos));
         }
         return false;
     }

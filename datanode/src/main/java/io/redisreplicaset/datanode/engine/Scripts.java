@@ -185,7 +185,7 @@ final class Scripts implements ScriptControl, InfoSource {
     @Override
     public boolean isBusyChanging() {
         ScriptRun present = running;
-        return isBusy() && present != null && (present.hasWritten() || dispatcher.hasChanged());
+        return isBusy() && present != null && (present.hasWritten() || dispatcher.scriptYield().progress().hasChanged());
     }
 
     @Override

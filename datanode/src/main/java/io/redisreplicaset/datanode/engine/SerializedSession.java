@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.Command;
 
 import io.redisreplicaset.datanode.acl.RuleText;
 import io.redisreplicaset.datanode.acl.User;
@@ -140,11 +141,11 @@ final class SerializedSession {
     }
 
     private CommandSpec commandOf(Request request) {
-        CommandSpec spec = new CommandLookup(node).find(client, request);
+        Command command = new CommandLookup(node).find(client, request); CommandSpec spec = command.spec();
         if (!spec.acceptsArity(request.count())) {
             throw ErrorReply.wrongArity(spec.name());
         }
-        return spec.as(node, request);
+        return command.specFor(node, request);
     }
 
     private void set(Request line) {

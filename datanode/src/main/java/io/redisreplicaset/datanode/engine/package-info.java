@@ -28,12 +28,14 @@
 /// | `EngineNode` | gives commands access to the server's components |
 /// | `EngineControl` | engine operations for commands: CLIENT PAUSE, INFO, DEBUG, SHUTDOWN |
 /// | [EngineCore] | shared state: keyspace, replication stream, clients, settings, clock |
+/// | [EnginePorts] | the components that the server supplies to the engine |
 /// | [EventLoopTask] | a component with periodic and end-of-iteration work |
 /// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | interfaces to time, the log and the process |
 ///
 /// | requests | duty |
 /// |---|---|
 /// | [Dispatcher] | looks up, admits and executes a request |
+/// | `ScriptYield` | re-entry into the dispatcher while a long script yields |
 /// | `RequestProgress` | handles the demotion of a master during a script |
 /// | `CommandLookup` | resolves a request to its command |
 /// | `CommandFailures` | handles rejected and failed commands |

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.EnginePorts;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.redisreplicaset.datanode.command.Client;
@@ -70,7 +71,7 @@ final class DataNode {
     private final ProcessFiles files;
     private final Admin admin;
     private final Watchdog watchdog;
-    private final Optional<SentinelService> sentinel;
+    private final Optional<SentinelService> sentinel; private final Optional<SentinelPort> sentinelPort;
 
     /// Acquires the data directory and binds the ports. Clients are served once [#run] is called.
     ///
@@ -127,7 +128,7 @@ final class DataNode {
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SentinelService(core, loop, exit, line, files.directory()));
-        List<EventLoopTask> parts =
+        sentinelPort = membership.filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0).map(present -> new SentinelPort(core, present)); List<EventLoopTask> parts =
                 tasksInRunOrder(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
         List<InfoSource> info = new ArrayList<>(List.of(
                 new ServerInfoSection(loop.kind(), line.file(), systemd),
@@ -141,7 +142,7 @@ final class DataNode {
         engine = new Engine(
                 core,
                 rename(sentinel.map(SentinelService::commands).orElseGet(AllCommands::table), line.renamedCommands()),
-                new Engine.Parts(
+                new EnginePorts(
                         replication,
                         snapshots,
                         config,
@@ -149,8 +150,7 @@ final class DataNode {
                         transfers,
                         shutdown,
                         new NodeServerState(core, replication, snapshots, gate),
-                        parts,
-                        info),
+                        parts, info, sentinelPort.map(SentinelPort::sidePort)),
                 new Client(0, new NullConnection("?:0"), 0));
         connectToEngine(snapshots);
         listeners = new Listeners(
@@ -166,12 +166,7 @@ final class DataNode {
     /// iteration.
     private List<EventLoopTask> tasksInRunOrder(List<EventLoopTask> ofData, OomScore score) {
         List<EventLoopTask> parts = new ArrayList<>(ofData);
-        membership.ifPresent(present -> {
-            parts.addAll(List.of(present.member(), present.peers(), present.masterPort()));
-            if (settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0) {
-                parts.add(new SentinelPort(core, present));
-            }
-        });
+        membership.ifPresent(present -> parts.addAll(List.of(present.member(), present.peers(), present.masterPort()))); sentinelPort.ifPresent(parts::add);
         sentinel.ifPresent(parts::add);
         parts.addAll(List.of(
                 shutdown,

@@ -68,6 +68,8 @@ final class SentinelPort implements EventLoopTask {
                 new PubSub(core.clients().queryBufferBudget()));
     }
 
+SidePort sidePort() { return side; }
+
     @Override
     public void onClientConnected(Client client) {
         if (client.connection().localAddress().endsWith(portSuffix)) {
@@ -78,7 +80,7 @@ final class SentinelPort implements EventLoopTask {
             }
             // Refresh first, so that this client receives no events from before it connected.
             refresh();
-            client.sidePort(side);
+            client.markOnSidePort();
             clients.add(client);
         }
     }

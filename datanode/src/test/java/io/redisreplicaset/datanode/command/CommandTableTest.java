@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,8 +12,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class CommandTableTest {
-    private static CommandSpec spec(String name) {
-        return CommandGroup.GENERIC.command(name, 1, "1.0.0", "").container();
+    private static Command spec(String name) {
+        return define(CommandGroup.GENERIC, name, 1, "1.0.0", "").container();
     }
 
     @Test
@@ -20,10 +21,10 @@ final class CommandTableTest {
         CommandTable table = EngineUnderTest.everyCommand();
 
         for (CommandSpec spec : table.all()) {
-            assertThat(table.find(Request.of(spec.name()))).isSameAs(spec);
+            assertThat(table.find(Request.of(spec.name()))).isSameAs(table.command(spec.name()));
             assertThat(table.find(Request.of(spec.name().toUpperCase(Locale.ROOT))))
-                    .isSameAs(spec);
-            assertThat(table.named(spec.name())).isSameAs(spec);
+                    .isSameAs(table.command(spec.name()));
+            assertThat(table.named(spec.name())).isSameAs(table.command(spec.name()));
         }
     }
 
@@ -51,8 +52,8 @@ final class CommandTableTest {
     @Test
     void a_renamed_command_is_found_by_its_new_name_and_by_the_old_one_in_history_alone() {
         CommandTable table = EngineUnderTest.everyCommand();
-        CommandSpec del = Objects.requireNonNull(table.named("del"));
-        CommandSpec flush = Objects.requireNonNull(table.named("flushall"));
+        Command del = Objects.requireNonNull(table.command("del"));
+        Command flush = Objects.requireNonNull(table.command("flushall"));
 
         table.rename("del", "remove");
         table.rename("flushall", "");
@@ -62,7 +63,7 @@ final class CommandTableTest {
         assertThat(table.findByOriginalName(Request.of("DEL"))).isSameAs(del);
         assertThat(table.find(Request.of("FLUSHALL"))).isNull();
         assertThat(table.findByOriginalName(Request.of("flushall"))).isSameAs(flush);
-        assertThat(table.all()).contains(del).doesNotContain(flush);
+        assertThat(table.all()).contains(del.spec()).doesNotContain(flush.spec());
     }
 
     @Test
@@ -74,8 +75,8 @@ final class CommandTableTest {
 
         assertThat(table.all()).hasSize(1000);
         for (int i = 0; i < 1000; i++) {
-            CommandSpec found = table.find(Request.of("COMMAND" + i));
-            assertThat(found == null ? "none" : found.name()).isEqualTo("command" + i);
+            Command found = table.find(Request.of("COMMAND" + i));
+            assertThat(found == null ? "none" : found.spec().name()).isEqualTo("command" + i);
         }
     }
 
@@ -90,8 +91,8 @@ final class CommandTableTest {
 
     @Test
     void knows_how_many_arguments_a_command_takes() {
-        CommandSpec exactly = CommandGroup.GENERIC.command("x", 3, "1.0.0", "").container();
-        CommandSpec atLeast = CommandGroup.GENERIC.command("x", -3, "1.0.0", "").container();
+        CommandSpec exactly = define(CommandGroup.GENERIC, "x", 3, "1.0.0", "").container().spec();
+        CommandSpec atLeast = define(CommandGroup.GENERIC, "x", -3, "1.0.0", "").container().spec();
 
         assertThat(exactly.acceptsArity(2)).isFalse();
         assertThat(exactly.acceptsArity(3)).isTrue();
@@ -103,19 +104,18 @@ final class CommandTableTest {
 
     @Test
     void names_subcommands_with_their_family() {
-        CommandSpec family = CommandGroup.SERVER
-                .command("config", -2, "2.0.0", "Settings.")
+        Command family = define(CommandGroup.SERVER, "config", -2, "2.0.0", "Settings.")
                 .sub(
                         CommandBuilder.named("get", -3, "2.0.0", "Reads them.").flags(CommandFlag.ADMIN),
                         in -> in.reply().ok())
                 .container();
 
-        CommandSpec get = Objects.requireNonNull(family.subcommand("GET"));
+        CommandSpec get = Objects.requireNonNull(family.subcommand("GET")).spec();
 
         assertThat(get.name()).isEqualTo("config|get");
         assertThat(get.group()).isEqualTo(CommandGroup.SERVER);
         assertThat(get.has(CommandFlag.ADMIN)).isTrue();
-        assertThat(family.has(CommandFlag.ADMIN)).isFalse();
+        assertThat(family.spec().has(CommandFlag.ADMIN)).isFalse();
         assertThat(family.handler()).isNull();
         assertThat(family.subcommand("set")).isNull();
     }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,34 +7,31 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class EffectiveFlagsTest {
-    private static final CommandSpec GET = CommandGroup.GENERIC
-            .command("get", 2, "1.0.0", "")
+    private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY, CommandFlag.FAST)
-            .container();
-    private static final CommandSpec PING = CommandGroup.GENERIC
-            .command("ping", -1, "1.0.0", "")
+            .container().spec();
+    private static final CommandSpec PING = define(CommandGroup.GENERIC, "ping", -1, "1.0.0", "")
             .flags(CommandFlag.FAST)
-            .container();
-    private static final CommandSpec EXEC = CommandGroup.GENERIC
-            .command("exec", 1, "1.0.0", "")
+            .container().spec();
+    private static final CommandSpec EXEC = define(CommandGroup.GENERIC, "exec", 1, "1.0.0", "")
             .flags(CommandFlag.TRANSACTION, CommandFlag.EXECUTES, CommandFlag.FAST, CommandFlag.STALE)
-            .container();
+            .container().spec();
 
     private final Transaction transaction = new Transaction(10, new QueryBufferBudget(10_000));
 
     @Test
     void are_those_of_the_command_outside_of_a_transaction() {
-        assertThat(GET.within(null).isData()).isTrue();
-        assertThat(GET.within(null).isQueued()).isFalse();
-        assertThat(PING.within(null).isData()).isFalse();
-        assertThat(EXEC.within(null).isData()).isFalse();
+        assertThat(new EffectiveFlags(GET, null).isData()).isTrue();
+        assertThat(new EffectiveFlags(GET, null).isQueued()).isFalse();
+        assertThat(new EffectiveFlags(PING, null).isData()).isFalse();
+        assertThat(new EffectiveFlags(EXEC, null).isData()).isFalse();
     }
 
     @Test
     void of_a_queued_request_are_its_own_whatever_waits_before_it() {
         transaction.queue(GET, Request.of("GET", "a"));
 
-        EffectiveFlags queued = PING.within(transaction);
+        EffectiveFlags queued = new EffectiveFlags(PING, transaction);
 
         assertThat(queued.isQueued()).isTrue();
         assertThat(queued.isData()).isFalse();
@@ -42,10 +40,10 @@ final class EffectiveFlagsTest {
     @Test
     void of_exec_are_also_those_of_what_it_executes() {
         transaction.queue(PING, Request.of("PING"));
-        assertThat(EXEC.within(transaction).isData()).isFalse();
+        assertThat(new EffectiveFlags(EXEC, transaction).isData()).isFalse();
         transaction.queue(GET, Request.of("GET", "a"));
 
-        EffectiveFlags exec = EXEC.within(transaction);
+        EffectiveFlags exec = new EffectiveFlags(EXEC, transaction);
 
         assertThat(exec.isQueued()).isFalse();
         assertThat(exec.isData()).isTrue();

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,14 +8,12 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class TransactionTest {
-    private static final CommandSpec GET = CommandGroup.GENERIC
-            .command("get", 2, "1.0.0", "")
+    private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY, CommandFlag.FAST)
-            .container();
-    private static final CommandSpec SET = CommandGroup.GENERIC
-            .command("set", 3, "1.0.0", "")
+            .container().spec();
+    private static final CommandSpec SET = define(CommandGroup.GENERIC, "set", 3, "1.0.0", "")
             .flags(CommandFlag.WRITE, CommandFlag.FAST)
-            .container();
+            .container().spec();
 
     private final Transaction transaction = new Transaction(2, new QueryBufferBudget(10_000));
 

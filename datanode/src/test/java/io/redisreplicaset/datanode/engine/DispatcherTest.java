@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -174,8 +175,7 @@ final class DispatcherTest {
     @Test
     void replicas_are_not_told_to_do_all_of_what_was_done_by_half() {
         node.commands()
-                .add(CommandGroup.GENERIC
-                        .command("half", 1, "1.0.0", "")
+                .add(define(CommandGroup.GENERIC, "half", 1, "1.0.0", "")
                         .flags(CommandFlag.WRITE)
                         .runs(in -> {
                             in.changed();

@@ -87,7 +87,7 @@ public final class EngineUnderTest {
             config.belongsToSet();
         }
         core.propagation().closedWhile(() -> surroundings.isReplica);
-        Engine.Parts fakes = new Engine.Parts(
+        EnginePorts fakes = new EnginePorts(
                 surroundings.replication,
                 surroundings.snapshots,
                 config,
@@ -96,7 +96,7 @@ public final class EngineUnderTest {
                 surroundings.process,
                 surroundings.circumstances,
                 List.of(surroundings.part),
-                List.of());
+                List.of(), Optional.empty());
         Client nobody = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
         engine = new Engine(core, commands, wiring.parts(core, fakes), nobody);
         core.stream().enableBacklog();
@@ -120,7 +120,7 @@ public final class EngineUnderTest {
 
     /// Replaces some of the fakes with real components.
     public interface Wiring {
-        Engine.Parts parts(EngineCore core, Engine.Parts fakes);
+        EnginePorts parts(EngineCore core, EnginePorts fakes);
     }
 
     /// Creates an engine with real components. They control the replication backlog, so [#history] returns nothing.

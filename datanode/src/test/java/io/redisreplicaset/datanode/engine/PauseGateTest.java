@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.EffectiveFlags;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,27 +13,23 @@ import io.redisreplicaset.datanode.resp.Request;
 import org.junit.jupiter.api.Test;
 
 final class PauseGateTest {
-    private static final CommandSpec GET = CommandGroup.GENERIC
-            .command("get", 2, "1.0.0", "")
+    private static final CommandSpec GET = define(CommandGroup.GENERIC, "get", 2, "1.0.0", "")
             .flags(CommandFlag.READONLY)
-            .container();
-    private static final CommandSpec SET = CommandGroup.GENERIC
-            .command("set", 3, "1.0.0", "")
+            .container().spec();
+    private static final CommandSpec SET = define(CommandGroup.GENERIC, "set", 3, "1.0.0", "")
             .flags(CommandFlag.WRITE)
-            .container();
-    private static final CommandSpec PUBLISH = CommandGroup.GENERIC
-            .command("publish", 3, "1.0.0", "")
+            .container().spec();
+    private static final CommandSpec PUBLISH = define(CommandGroup.GENERIC, "publish", 3, "1.0.0", "")
             .flags(CommandFlag.MAY_REPLICATE)
-            .container();
-    private static final CommandSpec EXEC = CommandGroup.GENERIC
-            .command("exec", 1, "1.0.0", "")
+            .container().spec();
+    private static final CommandSpec EXEC = define(CommandGroup.GENERIC, "exec", 1, "1.0.0", "")
             .flags(CommandFlag.EXECUTES)
-            .container();
+            .container().spec();
 
     private final PauseGate gate = new PauseGate();
 
     private boolean holds(CommandSpec spec, long nowMillis) {
-        return gate.holds(spec.within(null), nowMillis);
+        return gate.holds(new EffectiveFlags(spec, null), nowMillis);
     }
 
     private static Transaction of(CommandSpec... specs) {
@@ -64,10 +62,10 @@ final class PauseGateTest {
         assertThat(holds(GET, 1)).isFalse();
         assertThat(holds(SET, 1)).isTrue();
         assertThat(holds(PUBLISH, 1)).isTrue();
-        assertThat(gate.holds(EXEC.within(of(GET)), 1)).isFalse();
-        assertThat(gate.holds(EXEC.within(of(GET, SET)), 1)).isTrue();
-        assertThat(gate.holds(EXEC.within(of(PUBLISH)), 1)).isTrue();
-        assertThat(gate.holds(EXEC.within(of()), 1)).isFalse();
+        assertThat(gate.holds(new EffectiveFlags(EXEC, of(GET)), 1)).isFalse();
+        assertThat(gate.holds(new EffectiveFlags(EXEC, of(GET, SET)), 1)).isTrue();
+        assertThat(gate.holds(new EffectiveFlags(EXEC, of(PUBLISH)), 1)).isTrue();
+        assertThat(gate.holds(new EffectiveFlags(EXEC, of()), 1)).isFalse();
     }
 
     @Test

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.command.CommandTable;
+import io.redisreplicaset.datanode.command.Command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -109,10 +111,9 @@ final class CommandFactsTest {
 
     @Test
     void every_command_runs_or_has_subcommands_that_do() {
-        for (CommandSpec spec : all()) {
-            assertThat(spec.handler() != null || !spec.subcommands().isEmpty())
-                    .as(spec.name())
-                    .isTrue();
+        CommandTable table = AllCommands.table(); for (CommandSpec spec : table.all()) { Command command = Objects.requireNonNull(table.command(spec.name()));
+assertThat(command.handler() != null || command.hasSubcommands()).as(spec.name()).isTrue();
+assertThat(spec.subcommands().keySet()).allMatch(name -> Objects.requireNonNull(command.subcommand(name)).handler() != null);
         }
     }
 

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.EnginePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,8 +92,8 @@ public final class WiredNode {
         settle();
     }
 
-    private Engine.Parts wire(
-            EngineCore core, Engine.Parts fakes, Optional<MembershipConfig> set, List<RealParts> made) {
+    private EnginePorts wire(
+            EngineCore core, EnginePorts fakes, Optional<MembershipConfig> set, List<RealParts> made) {
         Optional<ReplicaSetMember> member = set.map(
                 config -> new ReplicaSetMember(core, config, new InternalPassword(SET_PASSWORD, new Random(1))));
         SnapshotDisk files =
@@ -107,7 +108,7 @@ public final class WiredNode {
         List<EventLoopTask> all = new ArrayList<>(List.of(walks, snapshots, replication));
         member.ifPresent(all::add);
         DataGate gate = member.isPresent() ? member.get() : DataGate.OPEN;
-        return new Engine.Parts(
+        return new EnginePorts(
                 replication,
                 snapshots,
                 fakes.config(),
@@ -116,7 +117,7 @@ public final class WiredNode {
                 fakes.process(),
                 new NodeServerState(core, replication, snapshots, gate),
                 all,
-                List.of(replication));
+                List.of(replication), Optional.empty());
     }
 
     private void connect(ReplicaSetMember member) {

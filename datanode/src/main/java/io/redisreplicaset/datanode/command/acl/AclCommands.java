@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.command.acl;
+import io.redisreplicaset.datanode.command.Command;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -42,8 +44,7 @@ public final class AclCommands {
     private AclCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("acl", -2, "6.0.0", "Manages users and their permissions.")
+        table.add(define(CommandGroup.SERVER, "acl", -2, "6.0.0", "Manages users and their permissions.")
                 .sub(
                         named("cat", -2, "6.0.0", "Returns all ACL categories, or the commands of one category.")
                                 .arguments("[categoryname]")
@@ -294,7 +295,7 @@ public final class AclCommands {
     }
 
     private static @Nullable CommandSpec command(CommandTable commands, Request request) {
-        CommandSpec spec = commands.find(request);
+        Command command = commands.find(request); CommandSpec spec = command == null ? null : command.spec();
         return spec == null || spec.subcommands().isEmpty() || request.count() == 1
                 ? spec
                 : spec.subcommands().get(Ascii.lowerCase(request.text(1)));

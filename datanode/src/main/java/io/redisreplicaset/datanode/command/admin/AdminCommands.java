@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
@@ -29,84 +30,72 @@ public final class AdminCommands {
     private AdminCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("info", -1, "1.0.0", "Reports server state and statistics by section.")
+        table.add(define(CommandGroup.SERVER, "info", -1, "1.0.0", "Reports server state and statistics by section.")
                 .arguments("[section...]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output", "request_policy:all_shards", "response_policy:special")
                 .flags(LOADING, STALE)
                 .categories(Category.DANGEROUS)
                 .runs(AdminCommands::info));
-        table.add(CommandGroup.SERVER
-                .command("dbsize", 1, "1.0.0", "Counts the keys in the selected database.")
+        table.add(define(CommandGroup.SERVER, "dbsize", 1, "1.0.0", "Counts the keys in the selected database.")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
                 .categories(Category.KEYSPACE)
                 .runs(in -> in.reply().integer(in.database().size())));
-        table.add(CommandGroup.SERVER
-                .command("flushdb", -1, "1.0.0", "Deletes all keys of the database.")
+        table.add(define(CommandGroup.SERVER, "flushdb", -1, "1.0.0", "Deletes all keys of the database.")
                 .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
                 .complexity("O(N)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                 .flags(WRITE, FREES_MEMORY)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::flushDb));
-        table.add(CommandGroup.SERVER
-                .command("flushall", -1, "1.0.0", "Deletes all keys of all databases.")
+        table.add(define(CommandGroup.SERVER, "flushall", -1, "1.0.0", "Deletes all keys of all databases.")
                 .arguments("[async(ASYNC@4.0.0|SYNC@6.2.0)]")
                 .complexity("O(N)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                 .flags(WRITE, FREES_MEMORY)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::flushAll));
-        table.add(CommandGroup.SERVER
-                .command("swapdb", 3, "4.0.0", "Exchanges the contents of two databases.")
+        table.add(define(CommandGroup.SERVER, "swapdb", 3, "4.0.0", "Exchanges the contents of two databases.")
                 .arguments("index1:integer index2:integer")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(AdminCommands::swapDb));
-        table.add(CommandGroup.SERVER
-                .command("time", 1, "2.6.0", "Returns the server's Unix time in seconds and microseconds.")
+        table.add(define(CommandGroup.SERVER, "time", 1, "2.6.0", "Returns the server's Unix time in seconds and microseconds.")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
                 .runs(AdminCommands::time));
-        table.add(CommandGroup.SERVER
-                .command("save", 1, "1.0.0", "Writes an RDB file, blocking all clients until it is done.")
+        table.add(define(CommandGroup.SERVER, "save", 1, "1.0.0", "Writes an RDB file, blocking all clients until it is done.")
                 .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> {
                     in.node().snapshots().saveNow();
                     in.reply().ok();
                 }));
-        table.add(CommandGroup.SERVER
-                .command("bgsave", -1, "1.0.0", "Writes an RDB file in the background.")
+        table.add(define(CommandGroup.SERVER, "bgsave", -1, "1.0.0", "Writes an RDB file in the background.")
                 .arguments("[SCHEDULE@3.2.2]")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(AdminCommands::bgSave));
-        table.add(CommandGroup.SERVER
-                .command("bgrewriteaof", 1, "1.0.0", "Starts an AOF rewrite in the background.")
+        table.add(define(CommandGroup.SERVER, "bgrewriteaof", 1, "1.0.0", "Starts an AOF rewrite in the background.")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING)
                 .runs(in -> in.reply().simple(in.node().appendOnly().rewrite(in.isInTransaction()))));
-        table.add(CommandGroup.SERVER
-                .command("lastsave", 1, "1.0.0", "Returns the Unix time at which an RDB save last succeeded.")
+        table.add(define(CommandGroup.SERVER, "lastsave", 1, "1.0.0", "Returns the Unix time at which an RDB save last succeeded.")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(LOADING, STALE, FAST)
                 .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.reply().integer(in.node().snapshots().lastSaveSeconds())));
-        table.add(CommandGroup.SERVER
-                .command("shutdown", -1, "1.0.0", "Stops the server.")
+        table.add(define(CommandGroup.SERVER, "shutdown", -1, "1.0.0", "Stops the server.")
                 .arguments("[nosave_save(NOSAVE|SAVE)] [NOW@7.0.0] [FORCE@7.0.0] [ABORT@7.0.0]")
                 .complexity("O(N)")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY)
                 .runs(AdminCommands::shutdown));
-        table.add(CommandGroup.SERVER
-                .command("monitor", 1, "1.0.0", "Shows every command that the server runs.")
+        table.add(define(CommandGroup.SERVER, "monitor", 1, "1.0.0", "Shows every command that the server runs.")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE)
                 .runs(AdminCommands::monitor));
         ClusterCommands.register(table);

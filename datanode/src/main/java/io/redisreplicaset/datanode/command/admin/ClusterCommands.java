@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -11,7 +12,7 @@ import static io.redisreplicaset.datanode.command.CommandFlag.STALE;
 import io.redisreplicaset.datanode.acl.Category;
 import io.redisreplicaset.datanode.command.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.HelpText;
@@ -28,29 +29,25 @@ final class ClusterCommands {
 
     static void register(CommandTable table) {
         table.add(cluster());
-        table.add(CommandGroup.CLUSTER
-                .command("asking", 1, "3.0.0", REFUSED)
+        table.add(define(CommandGroup.CLUSTER, "asking", 1, "3.0.0", REFUSED)
                 .complexity("O(1)")
                 .flags(FAST)
                 .categories(Category.CONNECTION)
                 .runs(REFUSE));
-        table.add(CommandGroup.CLUSTER
-                .command("readonly", 1, "3.0.0", REFUSED)
+        table.add(define(CommandGroup.CLUSTER, "readonly", 1, "3.0.0", REFUSED)
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST)
                 .categories(Category.CONNECTION)
                 .runs(REFUSE));
-        table.add(CommandGroup.CLUSTER
-                .command("readwrite", 1, "3.0.0", REFUSED)
+        table.add(define(CommandGroup.CLUSTER, "readwrite", 1, "3.0.0", REFUSED)
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST)
                 .categories(Category.CONNECTION)
                 .runs(REFUSE));
     }
 
-    private static CommandSpec cluster() {
-        return CommandGroup.CLUSTER
-                .command("cluster", -2, "3.0.0", "Not supported: this server has no cluster mode.")
+    private static Command cluster() {
+        return define(CommandGroup.CLUSTER, "cluster", -2, "3.0.0", "Not supported: this server has no cluster mode.")
                 .sub(
                         named("addslots", -3, "3.0.0", REFUSED)
                                 .arguments("slot:integer...")

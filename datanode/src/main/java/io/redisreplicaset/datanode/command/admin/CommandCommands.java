@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.LOADING;
@@ -34,8 +35,7 @@ final class CommandCommands {
     private CommandCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("command", -1, "2.8.13", "Returns the metadata of all commands.")
+        table.add(define(CommandGroup.SERVER, "command", -1, "2.8.13", "Returns the metadata of all commands.")
                 .help("")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")

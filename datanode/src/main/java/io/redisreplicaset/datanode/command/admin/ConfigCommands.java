@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -29,8 +30,7 @@ final class ConfigCommands {
     private ConfigCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("config", -2, "2.0.0", "Reads and changes server settings.")
+        table.add(define(CommandGroup.SERVER, "config", -2, "2.0.0", "Reads and changes server settings.")
                 .sub(
                         named("get", -3, "2.0.0", "Returns the settings whose names match any of the patterns.")
                                 .arguments("parameter(parameter)...")

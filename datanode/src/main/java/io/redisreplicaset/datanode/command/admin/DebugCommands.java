@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.FOR_TEST_SCRIPTS;
@@ -42,8 +43,7 @@ final class DebugCommands {
     private DebugCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("debug", -2, "1.0.0", "Inspects the server and injects faults, for tests.")
+        table.add(define(CommandGroup.SERVER, "debug", -2, "1.0.0", "Inspects the server and injects faults, for tests.")
                 .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, FOR_TEST_SCRIPTS)
                 .declaredBy(MemberDebug::declaration)

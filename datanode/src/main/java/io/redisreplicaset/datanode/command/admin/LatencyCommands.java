@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -28,8 +29,7 @@ final class LatencyCommands {
     private LatencyCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("latency", -2, "2.8.13", "Reports latency spikes and command durations.")
+        table.add(define(CommandGroup.SERVER, "latency", -2, "2.8.13", "Reports latency spikes and command durations.")
                 .sub(
                         named("doctor", 2, "2.8.13", "Summarizes latency spikes and suggests fixes.")
                                 .help("")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -18,8 +19,7 @@ final class LolwutCommand {
     private LolwutCommand() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("lolwut", -1, "5.0.0", "Prints ASCII art and the server version.")
+        table.add(define(CommandGroup.SERVER, "lolwut", -1, "5.0.0", "Prints ASCII art and the server version.")
                 .arguments("[VERSION=version:integer]")
                 .flags(READONLY, FAST)
                 .runs(LolwutCommand::run));

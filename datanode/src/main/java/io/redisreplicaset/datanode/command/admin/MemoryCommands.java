@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -20,8 +21,7 @@ final class MemoryCommands {
     private MemoryCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("memory", -2, "4.0.0", "Reports the memory usage of keys and of the server.")
+        table.add(define(CommandGroup.SERVER, "memory", -2, "4.0.0", "Reports the memory usage of keys and of the server.")
                 .sub(
                         named("doctor", 2, "4.0.0", "Diagnoses memory problems and suggests fixes.")
                                 .help("")

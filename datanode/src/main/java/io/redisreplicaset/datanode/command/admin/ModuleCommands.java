@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -16,8 +17,7 @@ final class ModuleCommands {
     private ModuleCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("module", -2, "4.0.0", "Module commands; this server cannot load modules.")
+        table.add(define(CommandGroup.SERVER, "module", -2, "4.0.0", "Module commands; this server cannot load modules.")
                 .sub(
                         named("list", 2, "4.0.0", "Returns an empty list, because this server cannot load modules.")
                                 .help("")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.admin;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -20,8 +21,7 @@ final class SlowLogCommands {
     private SlowLogCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("slowlog", -2, "2.2.12", "Reads and clears the slow log.")
+        table.add(define(CommandGroup.SERVER, "slowlog", -2, "2.2.12", "Reads and clears the slow log.")
                 .sub(
                         named(
                                         "get",

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.bits;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -24,15 +25,13 @@ public final class BitCommands {
     private BitCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.BITMAP
-                .command("getbit", 3, "2.2.0", "Returns one bit of a string.")
+        table.add(define(CommandGroup.BITMAP, "getbit", 3, "2.2.0", "Returns one bit of a string.")
                 .arguments("key offset:integer")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(BitCommands::getBit));
-        table.add(CommandGroup.BITMAP
-                .command("setbit", 4, "2.2.0", "Sets or clears one bit of a string, which grows as needed.")
+        table.add(define(CommandGroup.BITMAP, "setbit", 4, "2.2.0", "Sets or clears one bit of a string, which grows as needed.")
                 .arguments("key offset:integer value:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)

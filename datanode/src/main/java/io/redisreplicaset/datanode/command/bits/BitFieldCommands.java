@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.bits;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -53,8 +54,7 @@ final class BitFieldCommands {
     }
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.BITMAP
-                .command("bitfield", -2, "3.2.0", "Reads, sets and increments integers of any bit width in a string.")
+        table.add(define(CommandGroup.BITMAP, "bitfield", -2, "3.2.0", "Reads, sets and increments integers of any bit width in a string.")
                 .arguments("""
                         key
                         [operation(GET=encoding_offset(encoding offset:integer)|write([OVERFLOW=wrap_sat_fail(WRAP|
@@ -67,8 +67,7 @@ final class BitFieldCommands {
                 .key(KeyUse.READS_AND_UPDATES)
                 .keyUseBy(BitFieldCommands::keyUse)
                 .runs(in -> run(in, true)));
-        table.add(CommandGroup.BITMAP
-                .command("bitfield_ro", -2, "6.0.0", "Reads integers of any bit width from a string.")
+        table.add(define(CommandGroup.BITMAP, "bitfield_ro", -2, "6.0.0", "Reads integers of any bit width from a string.")
                 .arguments("key [GET=encoding_offset(encoding offset:integer)...!]")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.bits;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
@@ -14,15 +15,13 @@ final class BitSearch {
     private BitSearch() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.BITMAP
-                .command("bitcount", -2, "2.6.0", "Counts the 1 bits in a string.")
+        table.add(define(CommandGroup.BITMAP, "bitcount", -2, "2.6.0", "Counts the 1 bits in a string.")
                 .arguments("key [index(start:integer end:integer [index_unit(BYTE|BIT)@7.0.0])]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(BitSearch::count));
-        table.add(CommandGroup.BITMAP
-                .command("bitpos", -3, "2.8.7", "Returns the offset of the first 1 or 0 bit in a string.")
+        table.add(define(CommandGroup.BITMAP, "bitpos", -3, "2.8.7", "Returns the offset of the first 1 or 0 bit in a string.")
                 .arguments(
                         "key bit:integer [index(start:integer [end_index(end:integer [index_unit(BYTE|BIT)@7.0.0])])]")
                 .complexity("O(N)")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.bits;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
@@ -33,8 +34,7 @@ final class BitopCommand {
     }
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.BITMAP
-                .command("bitop", -4, "2.6.0", "Stores the bitwise AND, OR, XOR or NOT of strings.")
+        table.add(define(CommandGroup.BITMAP, "bitop", -4, "2.6.0", "Stores the bitwise AND, OR, XOR or NOT of strings.")
                 .arguments("operation destkey:key key:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.connection;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
@@ -35,8 +36,7 @@ final class ClientCommands {
     private ClientCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.CONNECTION
-                .command("client", -2, "2.4.0", "Inspects and manages client connections.")
+        table.add(define(CommandGroup.CONNECTION, "client", -2, "2.4.0", "Inspects and manages client connections.")
                 .sub(
                         named("caching", 3, "6.0.0", "Turns key tracking on or off for the next command.")
                                 .arguments("mode(YES|NO)")

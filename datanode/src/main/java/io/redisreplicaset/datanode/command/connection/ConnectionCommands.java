@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.connection;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -29,48 +30,41 @@ public final class ConnectionCommands {
     private ConnectionCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.CONNECTION
-                .command("ping", -1, "1.0.0", "Returns PONG, or the argument if given.")
+        table.add(define(CommandGroup.CONNECTION, "ping", -1, "1.0.0", "Returns PONG, or the argument if given.")
                 .arguments("[message]")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:all_succeeded")
                 .flags(FAST, FRAMES_HISTORY, SUBSCRIBED, TELLS_HEALTH)
                 .runs(ConnectionCommands::ping));
-        table.add(CommandGroup.CONNECTION
-                .command("echo", 2, "1.0.0", "Returns the argument.")
+        table.add(define(CommandGroup.CONNECTION, "echo", 2, "1.0.0", "Returns the argument.")
                 .arguments("message")
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST)
                 .runs(in -> in.reply().bulk(in.bytes(1))));
-        table.add(CommandGroup.CONNECTION
-                .command("select", 2, "1.0.0", "Switches this connection to another database.")
+        table.add(define(CommandGroup.CONNECTION, "select", 2, "1.0.0", "Switches this connection to another database.")
                 .arguments("index:integer")
                 .complexity("O(1)")
                 .flags(LOADING, STALE, FAST, FRAMES_HISTORY)
                 .runs(ConnectionCommands::select));
-        table.add(CommandGroup.CONNECTION
-                .command("auth", -2, "1.0.0", "Logs in with a password, or with a user name and password.")
+        table.add(define(CommandGroup.CONNECTION, "auth", -2, "1.0.0", "Logs in with a password, or with a user name and password.")
                 .arguments("[username@6.0.0] password")
                 .complexity("O(N)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::auth));
-        table.add(CommandGroup.CONNECTION
-                .command("hello", -1, "6.0.0", "Selects the RESP version and returns server information.")
+        table.add(define(CommandGroup.CONNECTION, "hello", -1, "6.0.0", "Selects the RESP version and returns server information.")
                 .arguments(
                         "[arguments(protover:integer [AUTH=username_password(username password)] [SETNAME=clientname])]")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY)
                 .runs(ConnectionCommands::hello));
-        table.add(CommandGroup.CONNECTION
-                .command("quit", -1, "1.0.0", "Closes the connection.")
+        table.add(define(CommandGroup.CONNECTION, "quit", -1, "1.0.0", "Closes the connection.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, TRANSACTION, SUBSCRIBED)
                 .runs(in -> {
                     in.reply().ok();
                     in.client().closeAfterReply();
                 }));
-        table.add(CommandGroup.CONNECTION
-                .command("reset", 1, "6.2.0", "Restores the initial state of this connection.")
+        table.add(define(CommandGroup.CONNECTION, "reset", 1, "6.2.0", "Restores the initial state of this connection.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY, TRANSACTION, SUBSCRIBED)
                 .runs(ConnectionCommands::reset));

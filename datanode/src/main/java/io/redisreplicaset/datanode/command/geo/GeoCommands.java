@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.geo;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -32,8 +33,7 @@ public final class GeoCommands {
     private GeoCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.GEO
-                .command("geoadd", -5, "3.2.0", "Adds members with their coordinates to a geospatial index.")
+        table.add(define(CommandGroup.GEO, "geoadd", -5, "3.2.0", "Adds members with their coordinates to a geospatial index.")
                 .arguments("""
                         key [condition(NX|XX)@6.2.0] [CH=change:token@6.2.0]
                         longitude_latitude_member(longitude:double latitude:double member)...
@@ -42,22 +42,19 @@ public final class GeoCommands {
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .runs(GeoCommands::add));
-        table.add(CommandGroup.GEO
-                .command("geopos", -2, "3.2.0", "Returns the coordinates of members.")
+        table.add(define(CommandGroup.GEO, "geopos", -2, "3.2.0", "Returns the coordinates of members.")
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(GeoCommands::positions));
-        table.add(CommandGroup.GEO
-                .command("geodist", -4, "3.2.0", "Computes the distance between two members.")
+        table.add(define(CommandGroup.GEO, "geodist", -4, "3.2.0", "Computes the distance between two members.")
                 .arguments("key member1 member2 [unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token)]")
                 .complexity("O(log(N))")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(GeoCommands::distance));
-        table.add(CommandGroup.GEO
-                .command("geohash", -2, "3.2.0", "Returns the positions of members as standard geohash strings.")
+        table.add(define(CommandGroup.GEO, "geohash", -2, "3.2.0", "Returns the positions of members as standard geohash strings.")
                 .arguments("key member...")
                 .complexity("O(log(N))")
                 .flags(READONLY)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.geo;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -24,8 +25,7 @@ final class GeoSearchCommands {
     private GeoSearchCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.GEO
-                .command("geosearch", -7, "6.2.0", "Finds the members inside a circle or a box.")
+        table.add(define(CommandGroup.GEO, "geosearch", -7, "6.2.0", "Finds the members inside a circle or a box.")
                 .arguments("""
                         key from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
                         by(circle(BYRADIUS=radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token))|
@@ -37,8 +37,7 @@ final class GeoSearchCommands {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> search(in, 1, GeoQuery.Kind.BY_OPTIONS, false)));
-        table.add(CommandGroup.GEO
-                .command("geosearchstore", -8, "6.2.0", "Stores the result of a GEOSEARCH in a key.")
+        table.add(define(CommandGroup.GEO, "geosearchstore", -8, "6.2.0", "Stores the result of a GEOSEARCH in a key.")
                 .arguments("""
                         destination:key source:key1
                         from(FROMMEMBER=member|FROMLONLAT=longitude_latitude(longitude:double latitude:double))
@@ -52,8 +51,7 @@ final class GeoSearchCommands {
                 .key(KeyUse.OVERWRITES)
                 .key(2, KeyUse.READS)
                 .runs(in -> search(in, 2, GeoQuery.Kind.BY_OPTIONS_TO_KEY, true)));
-        table.add(CommandGroup.GEO
-                .command("georadius", -6, "3.2.0", "Finds the members within a radius of a point, and optionally stores them.")
+        table.add(define(CommandGroup.GEO, "georadius", -6, "3.2.0", "Finds the members within a radius of a point, and optionally stores them.")
                 .arguments("""
                         key longitude:double latitude:double radius:double
                         unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
@@ -67,8 +65,7 @@ final class GeoSearchCommands {
                 .keys(destination("store", 6))
                 .keys(destination("storedist", 6))
                 .runs(around(GeoQuery.Kind.AROUND_POINT, true)));
-        table.add(CommandGroup.GEO
-                .command("georadius_ro", -6, "3.2.10", "Finds the members within a radius of a point.")
+        table.add(define(CommandGroup.GEO, "georadius_ro", -6, "3.2.10", "Finds the members within a radius of a point.")
                 .arguments("""
                         key longitude:double latitude:double radius:double
                         unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD] [WITHDIST] [WITHHASH]
@@ -79,8 +76,7 @@ final class GeoSearchCommands {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(around(GeoQuery.Kind.AROUND_POINT, false)));
-        table.add(CommandGroup.GEO
-                .command("georadiusbymember", -5, "3.2.0", "Finds the members within a radius of a member, and optionally stores them.")
+        table.add(define(CommandGroup.GEO, "georadiusbymember", -5, "3.2.0", "Finds the members within a radius of a member, and optionally stores them.")
                 .arguments("""
                         key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
                         [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)] [STORE=key:key1]
@@ -93,8 +89,7 @@ final class GeoSearchCommands {
                 .keys(destination("store", 5))
                 .keys(destination("storedist", 5))
                 .runs(around(GeoQuery.Kind.AROUND_MEMBER, true)));
-        table.add(CommandGroup.GEO
-                .command("georadiusbymember_ro", -5, "3.2.10", "Finds the members within a radius of a member.")
+        table.add(define(CommandGroup.GEO, "georadiusbymember_ro", -5, "3.2.10", "Finds the members within a radius of a member.")
                 .arguments("""
                         key member radius:double unit(m=m:token|km=km:token|ft=ft:token|mi=mi:token) [WITHCOORD]
                         [WITHDIST] [WITHHASH] [count(COUNT=count:integer [ANY])] [order(ASC|DESC)]

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.hashes;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -31,23 +32,20 @@ final class FieldExpiryCommands {
     private FieldExpiryCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.HASH
-                .command("hexpire", -6, "7.4.0", "Sets the TTL of hash fields in seconds.")
+        table.add(define(CommandGroup.HASH, "hexpire", -6, "7.4.0", "Sets the TTL of hash fields in seconds.")
                 .arguments("key seconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.EX)));
-        table.add(CommandGroup.HASH
-                .command("hpexpire", -6, "7.4.0", "Sets the TTL of hash fields in milliseconds.")
+        table.add(define(CommandGroup.HASH, "hpexpire", -6, "7.4.0", "Sets the TTL of hash fields in milliseconds.")
                 .arguments(
                         "key milliseconds:integer [condition(NX|XX|GT|LT)] FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.PX)));
-        table.add(CommandGroup.HASH
-                .command("hexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in seconds.")
+        table.add(define(CommandGroup.HASH, "hexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in seconds.")
                 .arguments("""
                         key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)]
                         FIELDS=fields(numfields:integer field...)
@@ -56,8 +54,7 @@ final class FieldExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.EXAT)));
-        table.add(CommandGroup.HASH
-                .command("hpexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in milliseconds.")
+        table.add(define(CommandGroup.HASH, "hpexpireat", -6, "7.4.0", "Makes hash fields expire at a Unix time in milliseconds.")
                 .arguments("""
                         key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)]
                         FIELDS=fields(numfields:integer field...)
@@ -66,38 +63,33 @@ final class FieldExpiryCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(Unit.PXAT)));
-        table.add(CommandGroup.HASH
-                .command("httl", -5, "7.4.0", "Returns the remaining TTL of hash fields in seconds.")
+        table.add(define(CommandGroup.HASH, "httl", -5, "7.4.0", "Returns the remaining TTL of hash fields in seconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at - now))));
-        table.add(CommandGroup.HASH
-                .command("hpttl", -5, "7.4.0", "Returns the remaining TTL of hash fields in milliseconds.")
+        table.add(define(CommandGroup.HASH, "hpttl", -5, "7.4.0", "Returns the remaining TTL of hash fields in milliseconds.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at - now)));
-        table.add(CommandGroup.HASH
-                .command("hexpiretime", -5, "7.4.0", "Returns the Unix time in seconds at which hash fields expire.")
+        table.add(define(CommandGroup.HASH, "hexpiretime", -5, "7.4.0", "Returns the Unix time in seconds at which hash fields expire.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, _) -> seconds(at))));
-        table.add(CommandGroup.HASH
-                .command("hpexpiretime", -5, "7.4.0", "Returns the Unix time in milliseconds at which hash fields expire.")
+        table.add(define(CommandGroup.HASH, "hpexpiretime", -5, "7.4.0", "Returns the Unix time in milliseconds at which hash fields expire.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, _) -> at)));
-        table.add(CommandGroup.HASH
-                .command("hpersist", -5, "7.4.0", "Removes the TTL of hash fields.")
+        table.add(define(CommandGroup.HASH, "hpersist", -5, "7.4.0", "Removes the TTL of hash fields.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.hashes;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -28,8 +29,7 @@ final class FieldValueCommands {
     private FieldValueCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.HASH
-                .command("hgetex", -5, "8.0.0", "Reads hash fields, and optionally changes their TTL.")
+        table.add(define(CommandGroup.HASH, "hgetex", -5, "8.0.0", "Reads hash fields, and optionally changes their TTL.")
                 .arguments("""
                         key
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
@@ -40,15 +40,13 @@ final class FieldValueCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(FieldValueCommands::getAndExpire));
-        table.add(CommandGroup.HASH
-                .command("hgetdel", -5, "8.0.0", "Reads hash fields, then deletes them.")
+        table.add(define(CommandGroup.HASH, "hgetdel", -5, "8.0.0", "Reads hash fields, then deletes them.")
                 .arguments("key FIELDS=fields(numfields:integer field...)")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(FieldValueCommands::getAndDelete));
-        table.add(CommandGroup.HASH
-                .command("hsetex", -6, "8.0.0", "Sets hash fields, optionally with a TTL.")
+        table.add(define(CommandGroup.HASH, "hsetex", -6, "8.0.0", "Sets hash fields, optionally with a TTL.")
                 .arguments("""
                         key [key-condition(NX|XX)] [condition(FNX|FXX)]
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.hashes;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -34,16 +35,14 @@ public final class HashCommands {
     private HashCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.HASH
-                .command("hset", -4, "2.0.0", "Sets one or more hash fields.")
+        table.add(define(CommandGroup.HASH, "hset", -4, "2.0.0", "Sets one or more hash fields.")
                 .arguments("key field_value(field value)...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.UPDATES)
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(setAll(in))));
-        table.add(CommandGroup.HASH
-                .command("hmset", -4, "2.0.0", "Sets one or more hash fields; superseded by HSET.")
+        table.add(define(CommandGroup.HASH, "hmset", -4, "2.0.0", "Sets one or more hash fields; superseded by HSET.")
                 .arguments("key field_value(field value)...")
                 .complexity("O(N)")
                 .deprecated("4.0.0", "HSET")
@@ -54,40 +53,35 @@ public final class HashCommands {
                     long _ = setAll(in);
                     in.reply().ok();
                 }));
-        table.add(CommandGroup.HASH
-                .command("hsetnx", 4, "2.0.0", "Sets a hash field unless it exists.")
+        table.add(define(CommandGroup.HASH, "hsetnx", 4, "2.0.0", "Sets a hash field unless it exists.")
                 .arguments("key field value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .prefetchesElement(2)
                 .runs(HashCommands::setIfNone));
-        table.add(CommandGroup.HASH
-                .command("hget", 3, "2.0.0", "Reads one hash field.")
+        table.add(define(CommandGroup.HASH, "hget", 3, "2.0.0", "Reads one hash field.")
                 .arguments("key field")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(in -> replyValue(in, in.hash(in.lookupRead(1)), 2)));
-        table.add(CommandGroup.HASH
-                .command("hmget", -3, "2.0.0", "Reads several hash fields.")
+        table.add(define(CommandGroup.HASH, "hmget", -3, "2.0.0", "Reads several hash fields.")
                 .arguments("key field...")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(HashCommands::getSome));
-        table.add(CommandGroup.HASH
-                .command("hdel", -3, "2.0.0", "Deletes fields.")
+        table.add(define(CommandGroup.HASH, "hdel", -3, "2.0.0", "Deletes fields.")
                 .arguments("key field...")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .prefetchesElement(2)
                 .runs(HashCommands::delete));
-        table.add(CommandGroup.HASH
-                .command("hlen", 2, "2.0.0", "Counts the fields of a hash.")
+        table.add(define(CommandGroup.HASH, "hlen", 2, "2.0.0", "Counts the fields of a hash.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -96,8 +90,7 @@ public final class HashCommands {
                     HashValue hash = in.hash(in.lookupRead(1));
                     in.reply().integer(hash == null ? 0 : hash.liveCount());
                 }));
-        table.add(CommandGroup.HASH
-                .command("hstrlen", 3, "3.2.0", "Returns the size of a hash field's value in bytes.")
+        table.add(define(CommandGroup.HASH, "hstrlen", 3, "3.2.0", "Returns the size of a hash field's value in bytes.")
                 .arguments("key field")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -107,48 +100,42 @@ public final class HashCommands {
                     byte[] value = get(in, in.hash(in.lookupRead(1)), 2);
                     in.reply().integer(value == null ? 0 : value.length);
                 }));
-        table.add(CommandGroup.HASH
-                .command("hexists", 3, "2.0.0", "Checks whether a hash has a field.")
+        table.add(define(CommandGroup.HASH, "hexists", 3, "2.0.0", "Checks whether a hash has a field.")
                 .arguments("key field")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(get(in, in.hash(in.lookupRead(1)), 2) == null ? 0 : 1)));
-        table.add(CommandGroup.HASH
-                .command("hkeys", 2, "2.0.0", "Lists the field names of a hash.")
+        table.add(define(CommandGroup.HASH, "hkeys", 2, "2.0.0", "Lists the field names of a hash.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> all(in, true, false)));
-        table.add(CommandGroup.HASH
-                .command("hvals", 2, "2.0.0", "Lists the values of a hash.")
+        table.add(define(CommandGroup.HASH, "hvals", 2, "2.0.0", "Lists the values of a hash.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> all(in, false, true)));
-        table.add(CommandGroup.HASH
-                .command("hgetall", 2, "2.0.0", "Lists the fields of a hash with their values.")
+        table.add(define(CommandGroup.HASH, "hgetall", 2, "2.0.0", "Lists the fields of a hash with their values.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> all(in, true, true)));
-        table.add(CommandGroup.HASH
-                .command("hscan", -3, "2.8.0", "Returns the next batch of hash fields for a cursor.")
+        table.add(define(CommandGroup.HASH, "hscan", -3, "2.8.0", "Returns the next batch of hash fields for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(HashCommands::scan));
-        table.add(CommandGroup.HASH
-                .command("hrandfield", -2, "6.2.0", "Picks hash fields at random.")
+        table.add(define(CommandGroup.HASH, "hrandfield", -2, "6.2.0", "Picks hash fields at random.")
                 .arguments("key [options(count:integer [WITHVALUES])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.hashes;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -21,16 +22,14 @@ final class HashNumberCommands {
     private HashNumberCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.HASH
-                .command("hincrby", 4, "2.0.0", "Adds an integer to a hash field.")
+        table.add(define(CommandGroup.HASH, "hincrby", 4, "2.0.0", "Adds an integer to a hash field.")
                 .arguments("key field increment:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .prefetchesElement(2)
                 .runs(HashNumberCommands::add));
-        table.add(CommandGroup.HASH
-                .command("hincrbyfloat", 4, "2.6.0", "Adds a floating-point number to a hash field.")
+        table.add(define(CommandGroup.HASH, "hincrbyfloat", 4, "2.6.0", "Adds a floating-point number to a hash field.")
                 .arguments("key field increment:double")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)

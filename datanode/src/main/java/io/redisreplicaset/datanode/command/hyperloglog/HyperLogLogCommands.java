@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.hyperloglog;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
@@ -29,37 +30,32 @@ public final class HyperLogLogCommands {
 
     public static void register(CommandTable table) {
         HyperLogLogCommands commands = new HyperLogLogCommands();
-        table.add(CommandGroup.HYPERLOGLOG
-                .command("pfadd", -2, "2.8.9", "Records elements in a HyperLogLog.")
+        table.add(define(CommandGroup.HYPERLOGLOG, "pfadd", -2, "2.8.9", "Records elements in a HyperLogLog.")
                 .arguments("key [element...]")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(commands::add));
-        table.add(CommandGroup.HYPERLOGLOG
-                .command("pfcount", -2, "2.8.9", "Estimates the number of distinct elements in one or more HyperLogLogs.")
+        table.add(define(CommandGroup.HYPERLOGLOG, "pfcount", -2, "2.8.9", "Estimates the number of distinct elements in one or more HyperLogLogs.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .flags(READONLY, MAY_REPLICATE)
                 .keys(1, -1, KeyUse.READS_AND_RECODES)
                 .runs(commands::count));
-        table.add(CommandGroup.HYPERLOGLOG
-                .command("pfmerge", -2, "2.8.9", "Stores the union of HyperLogLogs in a key.")
+        table.add(define(CommandGroup.HYPERLOGLOG, "pfmerge", -2, "2.8.9", "Stores the union of HyperLogLogs in a key.")
                 .arguments("destkey:key sourcekey:key1...")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.READS_AND_ADDS)
                 .keys(2, -1, KeyUse.READS)
                 .runs(commands::merge));
-        table.add(CommandGroup.HYPERLOGLOG
-                .command("pfdebug", 3, "2.8.9", "Inspects the encoding of a HyperLogLog, for tests.")
+        table.add(define(CommandGroup.HYPERLOGLOG, "pfdebug", 3, "2.8.9", "Inspects the encoding of a HyperLogLog, for tests.")
                 .arguments("subcommand key")
                 .internal()
                 .flags(WRITE, DENYOOM, ADMIN)
                 .key(2, KeyUse.READS_AND_RECODES)
                 .runs(commands::debug));
-        table.add(CommandGroup.HYPERLOGLOG
-                .command("pfselftest", 1, "2.8.9", "Checks the accuracy of the HyperLogLog implementation, for tests.")
+        table.add(define(CommandGroup.HYPERLOGLOG, "pfselftest", 1, "2.8.9", "Checks the accuracy of the HyperLogLog implementation, for tests.")
                 .internal()
                 .flags(ADMIN)
                 .runs(SelfTest::run));

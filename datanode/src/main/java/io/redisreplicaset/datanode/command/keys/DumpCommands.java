@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ASKING;
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
@@ -31,16 +32,14 @@ final class DumpCommands {
     private DumpCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.GENERIC
-                .command("dump", 2, "2.6.0", "Serializes a key's value for RESTORE.")
+        table.add(define(CommandGroup.GENERIC, "dump", 2, "2.6.0", "Serializes a key's value for RESTORE.")
                 .arguments("key")
                 .complexity("O(N*M)")
                 .hints("nondeterministic_output")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(DumpCommands::dump));
-        table.add(CommandGroup.GENERIC
-                .command("restore", -4, "2.6.0", "Sets a key from a DUMP payload.")
+        table.add(define(CommandGroup.GENERIC, "restore", -4, "2.6.0", "Sets a key from a DUMP payload.")
                 .arguments("""
                         key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
                         [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]
@@ -51,8 +50,7 @@ final class DumpCommands {
                 .key(KeyUse.OVERWRITES)
                 .largeValue(PAYLOAD)
                 .runs(DumpCommands::restore));
-        table.add(CommandGroup.SERVER
-                .command("restore-asking", -4, "3.0.0", "The variant of RESTORE that Redis Cluster nodes send.")
+        table.add(define(CommandGroup.SERVER, "restore-asking", -4, "3.0.0", "The variant of RESTORE that Redis Cluster nodes send.")
                 .arguments("""
                         key ttl:integer serialized-value [REPLACE@3.0.0] [ABSTTL@5.0.0]
                         [IDLETIME=seconds:integer@5.0.0] [FREQ=frequency:integer@5.0.0]

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -22,66 +23,57 @@ final class ExpiryCommands {
     private ExpiryCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.GENERIC
-                .command("expire", -3, "1.0.0", "Sets a key's TTL in seconds.")
+        table.add(define(CommandGroup.GENERIC, "expire", -3, "1.0.0", "Sets a key's TTL in seconds.")
                 .arguments("key seconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.SECONDS)));
-        table.add(CommandGroup.GENERIC
-                .command("pexpire", -3, "2.6.0", "Sets a key's TTL in milliseconds.")
+        table.add(define(CommandGroup.GENERIC, "pexpire", -3, "2.6.0", "Sets a key's TTL in milliseconds.")
                 .arguments("key milliseconds:integer [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.MILLIS)));
-        table.add(CommandGroup.GENERIC
-                .command("expireat", -3, "1.2.0", "Makes a key expire at a Unix time in seconds.")
+        table.add(define(CommandGroup.GENERIC, "expireat", -3, "1.2.0", "Makes a key expire at a Unix time in seconds.")
                 .arguments("key unix-time-seconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.UNIX_SECONDS)));
-        table.add(CommandGroup.GENERIC
-                .command("pexpireat", -3, "2.6.0", "Makes a key expire at a Unix time in milliseconds.")
+        table.add(define(CommandGroup.GENERIC, "pexpireat", -3, "2.6.0", "Makes a key expire at a Unix time in milliseconds.")
                 .arguments("key unix-time-milliseconds:unix-time [condition(NX|XX|GT|LT)@7.0.0]")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(expiring(ExpireTime.UNIX_MILLIS)));
-        table.add(CommandGroup.GENERIC
-                .command("ttl", 2, "1.0.0", "Returns a key's remaining TTL in seconds.")
+        table.add(define(CommandGroup.GENERIC, "ttl", 2, "1.0.0", "Returns a key's remaining TTL in seconds.")
                 .arguments("key")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at - now))));
-        table.add(CommandGroup.GENERIC
-                .command("pttl", 2, "2.6.0", "Returns a key's remaining TTL in milliseconds.")
+        table.add(define(CommandGroup.GENERIC, "pttl", 2, "2.6.0", "Returns a key's remaining TTL in milliseconds.")
                 .arguments("key")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at - now)));
-        table.add(CommandGroup.GENERIC
-                .command("expiretime", 2, "7.0.0", "Returns the Unix time in seconds at which a key expires.")
+        table.add(define(CommandGroup.GENERIC, "expiretime", 2, "7.0.0", "Returns the Unix time in seconds at which a key expires.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> seconds(at))));
-        table.add(CommandGroup.GENERIC
-                .command("pexpiretime", 2, "7.0.0", "Returns the Unix time in milliseconds at which a key expires.")
+        table.add(define(CommandGroup.GENERIC, "pexpiretime", 2, "7.0.0", "Returns the Unix time in milliseconds at which a key expires.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(ttlQuery((at, now) -> at)));
-        table.add(CommandGroup.GENERIC
-                .command("persist", 2, "2.2.0", "Removes a key's TTL.")
+        table.add(define(CommandGroup.GENERIC, "persist", 2, "2.2.0", "Removes a key's TTL.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)

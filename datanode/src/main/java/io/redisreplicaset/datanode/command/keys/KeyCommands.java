@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -28,92 +29,80 @@ public final class KeyCommands {
     private KeyCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.GENERIC
-                .command("del", -2, "1.0.0", "Deletes keys.")
+        table.add(define(CommandGroup.GENERIC, "del", -2, "1.0.0", "Deletes keys.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(WRITE, FREES_MEMORY)
                 .keys(1, -1, KeyUse.DELETES)
                 .runs(KeyCommands::del));
-        table.add(CommandGroup.GENERIC
-                .command("unlink", -2, "4.0.0", "Deletes keys; their memory is freed later.")
+        table.add(define(CommandGroup.GENERIC, "unlink", -2, "4.0.0", "Deletes keys; their memory is freed later.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .keys(1, -1, KeyUse.DELETES)
                 .runs(KeyCommands::del));
-        table.add(CommandGroup.GENERIC
-                .command("exists", -2, "1.0.0", "Counts how many of the given keys exist.")
+        table.add(define(CommandGroup.GENERIC, "exists", -2, "1.0.0", "Counts how many of the given keys exist.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, false)));
-        table.add(CommandGroup.GENERIC
-                .command("touch", -2, "3.2.1", "Updates the LRU/LFU data of keys, and counts those that exist.")
+        table.add(define(CommandGroup.GENERIC, "touch", -2, "3.2.1", "Updates the LRU/LFU data of keys, and counts those that exist.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_sum")
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(in -> count(in, true)));
-        table.add(CommandGroup.GENERIC
-                .command("type", 2, "1.0.0", "Returns the type of a key's value.")
+        table.add(define(CommandGroup.GENERIC, "type", 2, "1.0.0", "Returns the type of a key's value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
                 .runs(KeyCommands::type));
-        table.add(CommandGroup.GENERIC
-                .command("rename", 3, "1.0.0", "Renames a key, replacing any key that has the new name.")
+        table.add(define(CommandGroup.GENERIC, "rename", 3, "1.0.0", "Renames a key, replacing any key that has the new name.")
                 .arguments("key newkey:key1")
                 .complexity("O(1)")
                 .flags(WRITE)
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.OVERWRITES)
                 .runs(in -> rename(in, false)));
-        table.add(CommandGroup.GENERIC
-                .command("renamenx", 3, "1.0.0", "Renames a key unless the new name is in use.")
+        table.add(define(CommandGroup.GENERIC, "renamenx", 3, "1.0.0", "Renames a key unless the new name is in use.")
                 .arguments("key newkey:key1")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.CREATES)
                 .runs(in -> rename(in, true)));
-        table.add(CommandGroup.GENERIC
-                .command("copy", -3, "6.2.0", "Copies a key's value to another key.")
+        table.add(define(CommandGroup.GENERIC, "copy", -3, "6.2.0", "Copies a key's value to another key.")
                 .arguments("source:key destination:key1 [DB=destination-db:integer] [REPLACE]")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.READS)
                 .key(2, KeyUse.OVERWRITES)
                 .runs(KeyCommands::copy));
-        table.add(CommandGroup.GENERIC
-                .command("move", 3, "1.0.0", "Moves a key to another database.")
+        table.add(define(CommandGroup.GENERIC, "move", 3, "1.0.0", "Moves a key to another database.")
                 .arguments("key db:integer")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(KeyCommands::move));
-        table.add(CommandGroup.GENERIC
-                .command("randomkey", 1, "1.0.0", "Picks a key name at random.")
+        table.add(define(CommandGroup.GENERIC, "randomkey", 1, "1.0.0", "Picks a key name at random.")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "nondeterministic_output")
                 .flags(READONLY, TOUCHES_ARBITRARY_KEYS)
                 .runs(ScanCommands::randomKey));
-        table.add(CommandGroup.GENERIC
-                .command("keys", 2, "1.0.0", "Lists the keys that match a glob pattern.")
+        table.add(define(CommandGroup.GENERIC, "keys", 2, "1.0.0", "Lists the keys that match a glob pattern.")
                 .arguments("pattern:pattern")
                 .complexity("O(N)")
                 .hints("request_policy:all_shards", "nondeterministic_output_order")
                 .flags(READONLY)
                 .categories(Category.KEYSPACE, Category.DANGEROUS)
                 .runs(ScanCommands::keys));
-        table.add(CommandGroup.GENERIC
-                .command("scan", -2, "2.8.0", "Returns the next batch of keys for a cursor.")
+        table.add(define(CommandGroup.GENERIC, "scan", -2, "2.8.0", "Returns the next batch of keys for a cursor.")
                 .arguments("cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer] [TYPE=type@6.0.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output", "request_policy:special")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
@@ -54,8 +55,7 @@ final class MigrateCommand {
                 "keys",
                 FIRST_OPTION,
                 Map.of("auth", 1, "auth2", 2));
-        table.add(CommandGroup.GENERIC
-                .command("migrate", -6, "2.6.0", "Moves keys to another server.")
+        table.add(define(CommandGroup.GENERIC, "migrate", -6, "2.6.0", "Moves keys to another server.")
                 .arguments("""
                         host port:integer key_or_empty_string(key|'""'=empty_string:token) destination-db:integer
                         timeout:integer [COPY@3.0.0] [REPLACE@3.0.0]

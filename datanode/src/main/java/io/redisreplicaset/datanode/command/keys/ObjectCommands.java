@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -26,8 +27,7 @@ final class ObjectCommands {
     private ObjectCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.GENERIC
-                .command("object", -2, "2.2.3", "Inspects how a key's value is stored and accessed.")
+        table.add(define(CommandGroup.GENERIC, "object", -2, "2.2.3", "Inspects how a key's value is stored and accessed.")
                 .sub(
                         named("encoding", 3, "2.2.3", "Returns the in-memory encoding of a key's value.")
                                 .arguments("key")

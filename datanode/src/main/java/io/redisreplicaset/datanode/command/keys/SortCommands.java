@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.keys;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -51,8 +52,7 @@ final class SortCommands {
     private SortCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.GENERIC
-                .command("sort", -2, "1.0.0", "Returns or stores the elements of a collection in sorted order.")
+        table.add(define(CommandGroup.GENERIC, "sort", -2, "1.0.0", "Returns or stores the elements of a collection in sorted order.")
                 .arguments("""
                         key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
                         [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token] [STORE=destination:key2]
@@ -65,8 +65,7 @@ final class SortCommands {
                 .keys(new KeySpec.Unreported(
                         new KeySpec.AfterOption("store", 2, Map.of("limit", 2, "by", 1, "get", 1), KeyUse.OVERWRITES)))
                 .runs(in -> sort(in, true)));
-        table.add(CommandGroup.GENERIC
-                .command("sort_ro", -2, "7.0.0", "Returns the elements of a collection in sorted order.")
+        table.add(define(CommandGroup.GENERIC, "sort_ro", -2, "7.0.0", "Returns the elements of a collection in sorted order.")
                 .arguments("""
                         key [BY=pattern:pattern1] [LIMIT=offset_count(offset:integer count:integer)]
                         [GET=pattern:pattern1...!] [order(ASC|DESC)] [ALPHA=sorting:token]

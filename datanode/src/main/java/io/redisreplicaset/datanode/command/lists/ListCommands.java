@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.lists;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -22,36 +23,31 @@ public final class ListCommands {
     private ListCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.LIST
-                .command("lpush", -3, "1.0.0", "Adds elements to the head of a list.")
+        table.add(define(CommandGroup.LIST, "lpush", -3, "1.0.0", "Adds elements to the head of a list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(pushing(true, false)));
-        table.add(CommandGroup.LIST
-                .command("rpush", -3, "1.0.0", "Adds elements to the tail of a list.")
+        table.add(define(CommandGroup.LIST, "rpush", -3, "1.0.0", "Adds elements to the tail of a list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(pushing(false, false)));
-        table.add(CommandGroup.LIST
-                .command("lpushx", -3, "2.2.0", "Adds elements to the head of an existing list.")
+        table.add(define(CommandGroup.LIST, "lpushx", -3, "2.2.0", "Adds elements to the head of an existing list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(pushing(true, true)));
-        table.add(CommandGroup.LIST
-                .command("rpushx", -3, "2.2.0", "Adds elements to the tail of an existing list.")
+        table.add(define(CommandGroup.LIST, "rpushx", -3, "2.2.0", "Adds elements to the tail of an existing list.")
                 .arguments("key element...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .runs(pushing(false, true)));
-        table.add(CommandGroup.LIST
-                .command("llen", 2, "1.0.0", "Counts the elements of a list.")
+        table.add(define(CommandGroup.LIST, "llen", 2, "1.0.0", "Counts the elements of a list.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -60,43 +56,37 @@ public final class ListCommands {
                     ListValue list = in.list(in.lookupRead(1));
                     in.reply().integer(list == null ? 0 : list.size());
                 }));
-        table.add(CommandGroup.LIST
-                .command("lindex", 3, "1.0.0", "Returns the list element at an index.")
+        table.add(define(CommandGroup.LIST, "lindex", 3, "1.0.0", "Returns the list element at an index.")
                 .arguments("key index:integer")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(ListCommands::elementAt));
-        table.add(CommandGroup.LIST
-                .command("lrange", 4, "1.0.0", "Returns the list elements between two indexes.")
+        table.add(define(CommandGroup.LIST, "lrange", 4, "1.0.0", "Returns the list elements between two indexes.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(S+N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(ListCommands::range));
-        table.add(CommandGroup.LIST
-                .command("lset", 4, "1.0.0", "Replaces the list element at an index.")
+        table.add(define(CommandGroup.LIST, "lset", 4, "1.0.0", "Replaces the list element at an index.")
                 .arguments("key index:integer element")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .runs(ListCommands::replace));
-        table.add(CommandGroup.LIST
-                .command("linsert", 5, "2.2.0", "Adds a list element before or after a pivot element.")
+        table.add(define(CommandGroup.LIST, "linsert", 5, "2.2.0", "Adds a list element before or after a pivot element.")
                 .arguments("key where(BEFORE|AFTER) pivot element")
                 .complexity("O(N)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.ADDS)
                 .runs(ListCommands::insert));
-        table.add(CommandGroup.LIST
-                .command("lrem", 4, "1.0.0", "Removes list elements that equal a value.")
+        table.add(define(CommandGroup.LIST, "lrem", 4, "1.0.0", "Removes list elements that equal a value.")
                 .arguments("key count:integer element")
                 .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(ListCommands::removeEqual));
-        table.add(CommandGroup.LIST
-                .command("ltrim", 4, "1.0.0", "Keeps only the list elements between two indexes.")
+        table.add(define(CommandGroup.LIST, "ltrim", 4, "1.0.0", "Keeps only the list elements between two indexes.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(N)")
                 .flags(WRITE, FREES_MEMORY)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.lists;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -25,43 +26,37 @@ final class ListPops {
     private ListPops() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.LIST
-                .command("lpop", -2, "1.0.0", "Pops elements from the head of a list.")
+        table.add(define(CommandGroup.LIST, "lpop", -2, "1.0.0", "Pops elements from the head of a list.")
                 .arguments("key [count:integer@6.2.0]")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(true)));
-        table.add(CommandGroup.LIST
-                .command("rpop", -2, "1.0.0", "Pops elements from the tail of a list.")
+        table.add(define(CommandGroup.LIST, "rpop", -2, "1.0.0", "Pops elements from the tail of a list.")
                 .arguments("key [count:integer@6.2.0]")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(false)));
-        table.add(CommandGroup.LIST
-                .command("blpop", -3, "2.0.0", "Pops the head of the first non-empty list, blocking while all are empty.")
+        table.add(define(CommandGroup.LIST, "blpop", -3, "2.0.0", "Pops the head of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
-        table.add(CommandGroup.LIST
-                .command("brpop", -3, "2.0.0", "Pops the tail of the first non-empty list, blocking while all are empty.")
+        table.add(define(CommandGroup.LIST, "brpop", -3, "2.0.0", "Pops the tail of the first non-empty list, blocking while all are empty.")
                 .arguments("key... timeout:double")
                 .complexity("O(N)")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(false)));
-        table.add(CommandGroup.LIST
-                .command("lmpop", -4, "7.0.0", "Pops elements from the first non-empty list.")
+        table.add(define(CommandGroup.LIST, "lmpop", -4, "7.0.0", "Pops elements from the first non-empty list.")
                 .arguments("numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
                 .complexity("O(N+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 1, false)));
-        table.add(CommandGroup.LIST
-                .command("blmpop", -5, "7.0.0", "Like LMPOP, but blocks while all lists are empty.")
+        table.add(define(CommandGroup.LIST, "blmpop", -5, "7.0.0", "Like LMPOP, but blocks while all lists are empty.")
                 .arguments("timeout:double numkeys:integer key... where(LEFT|RIGHT) [COUNT=count:integer]")
                 .complexity("O(N+M)")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.lists;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
@@ -19,8 +20,7 @@ final class ListSearch {
     private ListSearch() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.LIST
-                .command("lpos", -3, "6.0.6", "Finds the positions of a value in a list.")
+        table.add(define(CommandGroup.LIST, "lpos", -3, "6.0.6", "Finds the positions of a value in a list.")
                 .arguments("key element [RANK=rank:integer] [COUNT=num-matches:integer] [MAXLEN=len:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)

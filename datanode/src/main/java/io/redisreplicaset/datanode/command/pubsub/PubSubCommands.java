@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.pubsub;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -40,64 +41,55 @@ public final class PubSubCommands {
     private PubSubCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.PUBSUB
-                .command("subscribe", -2, "2.0.0", "Subscribes to channels.")
+        table.add(define(CommandGroup.PUBSUB, "subscribe", -2, "2.0.0", "Subscribes to channels.")
                 .arguments("channel...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.ALL)
                 .runs(PubSubCommands::subscribe));
-        table.add(CommandGroup.PUBSUB
-                .command("unsubscribe", -1, "2.0.0", "Unsubscribes from channels.")
+        table.add(define(CommandGroup.PUBSUB, "unsubscribe", -1, "2.0.0", "Unsubscribes from channels.")
                 .arguments("[channel...]")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .runs(PubSubCommands::unsubscribe));
-        table.add(CommandGroup.PUBSUB
-                .command("psubscribe", -2, "2.0.0", "Subscribes to channel patterns.")
+        table.add(define(CommandGroup.PUBSUB, "psubscribe", -2, "2.0.0", "Subscribes to channel patterns.")
                 .arguments("pattern(pattern:pattern)...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.PATTERNS)
                 .runs(PubSubCommands::subscribePatterns));
-        table.add(CommandGroup.PUBSUB
-                .command("punsubscribe", -1, "2.0.0", "Unsubscribes from channel patterns.")
+        table.add(define(CommandGroup.PUBSUB, "punsubscribe", -1, "2.0.0", "Unsubscribes from channel patterns.")
                 .arguments("[pattern:pattern...]")
                 .complexity("O(N+M)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .runs(PubSubCommands::unsubscribePatterns));
-        table.add(CommandGroup.PUBSUB
-                .command("publish", 3, "2.0.0", "Sends a message to a channel.")
+        table.add(define(CommandGroup.PUBSUB, "publish", 3, "2.0.0", "Sends a message to a channel.")
                 .arguments("channel message")
                 .complexity("O(N+M)")
                 .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
                 .channels(Channels.FIRST)
                 .runs(PubSubCommands::publish));
-        table.add(CommandGroup.PUBSUB
-                .command("ssubscribe", -2, "7.0.0", "Subscribes to shard channels.")
+        table.add(define(CommandGroup.PUBSUB, "ssubscribe", -2, "7.0.0", "Subscribes to shard channels.")
                 .arguments("shardchannel...")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .channels(Channels.ALL)
                 .keys(1, -1, KeyUse.NO_KEY)
                 .runs(PubSubCommands::subscribeShards));
-        table.add(CommandGroup.PUBSUB
-                .command("sunsubscribe", -1, "7.0.0", "Unsubscribes from shard channels.")
+        table.add(define(CommandGroup.PUBSUB, "sunsubscribe", -1, "7.0.0", "Unsubscribes from shard channels.")
                 .arguments("[shardchannel...]")
                 .complexity("O(N)")
                 .flags(PUBSUB, NOSCRIPT, LOADING, STALE, SUBSCRIBED)
                 .keys(1, -1, KeyUse.NO_KEY)
                 .runs(PubSubCommands::unsubscribeShards));
-        table.add(CommandGroup.PUBSUB
-                .command("spublish", 3, "7.0.0", "Sends a message to a shard channel.")
+        table.add(define(CommandGroup.PUBSUB, "spublish", 3, "7.0.0", "Sends a message to a shard channel.")
                 .arguments("shardchannel message")
                 .complexity("O(N)")
                 .flags(PUBSUB, LOADING, STALE, FAST, MAY_REPLICATE)
                 .channels(Channels.FIRST)
                 .key(KeyUse.NO_KEY)
                 .runs(PubSubCommands::publishToShard));
-        table.add(CommandGroup.PUBSUB
-                .command("pubsub", -2, "2.8.0", "Inspects Pub/Sub subscriptions.")
+        table.add(define(CommandGroup.PUBSUB, "pubsub", -2, "2.8.0", "Inspects Pub/Sub subscriptions.")
                 .sub(
                         named("channels", -2, "2.8.0", "Lists the channels that have subscribers.")
                                 .arguments("[pattern:pattern]")

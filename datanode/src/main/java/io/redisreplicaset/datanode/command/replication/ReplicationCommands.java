@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.replication;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
@@ -29,63 +30,53 @@ public final class ReplicationCommands {
     private ReplicationCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SERVER
-                .command("replicaof", 3, "5.0.0", "Starts replicating from another server; NO ONE makes this server a master.")
+        table.add(define(CommandGroup.SERVER, "replicaof", 3, "5.0.0", "Starts replicating from another server; NO ONE makes this server a master.")
                 .arguments("args(host-port(host port:integer)|no-one(NO ONE))")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
                 .runs(ReplicationCommands::replicaOf));
-        table.add(CommandGroup.SERVER
-                .command("slaveof", 3, "1.0.0", "The old name of REPLICAOF.")
+        table.add(define(CommandGroup.SERVER, "slaveof", 3, "1.0.0", "The old name of REPLICAOF.")
                 .arguments("args(host-port(host port:integer)|no-one(NO ONE))")
                 .complexity("O(1)")
                 .deprecated("5.0.0", "REPLICAOF")
                 .flags(ADMIN, NOSCRIPT, STALE, NO_ASYNC_LOADING, CHANGES_ROLE)
                 .runs(ReplicationCommands::replicaOf));
-        table.add(CommandGroup.SERVER
-                .command("failover", -1, "6.2.0", "Swaps roles with a replica.")
+        table.add(define(CommandGroup.SERVER, "failover", -1, "6.2.0", "Swaps roles with a replica.")
                 .arguments("[TO=target(host port:integer [FORCE])] [ABORT] [TIMEOUT=milliseconds:integer]")
                 .complexity("O(1)")
                 .flags(ADMIN, NOSCRIPT, STALE)
                 .runs(in -> in.node().replication().failover(in)));
-        table.add(CommandGroup.SERVER
-                .command("psync", -3, "2.8.0", "Sent by a replica to request a partial or full sync.")
+        table.add(define(CommandGroup.SERVER, "psync", -3, "2.8.0", "Sent by a replica to request a partial or full sync.")
                 .arguments("replicationid offset:integer")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
-        table.add(CommandGroup.SERVER
-                .command("sync", 1, "1.0.0", "Sent by a replica to request a full sync.")
+        table.add(define(CommandGroup.SERVER, "sync", 1, "1.0.0", "Sent by a replica to request a full sync.")
                 .flags(ADMIN, NOSCRIPT, NO_MULTI, NO_ASYNC_LOADING)
                 .runs(in -> in.node().replication().sync(in)));
-        table.add(CommandGroup.SERVER
-                .command("replconf", -1, "3.0.0", "Exchanges options and offsets between a replica and its master.")
+        table.add(define(CommandGroup.SERVER, "replconf", -1, "3.0.0", "Exchanges options and offsets between a replica and its master.")
                 .complexity("O(1)")
                 .internal()
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY, FRAMES_HISTORY)
                 .runs(in -> in.node().replication().replconf(in)));
-        table.add(CommandGroup.SERVER
-                .command("role", 1, "2.8.12", "Reports whether this server is a master or a replica, and its replication links.")
+        table.add(define(CommandGroup.SERVER, "role", 1, "2.8.12", "Reports whether this server is a master or a replica, and its replication links.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST)
                 .categories(Category.ADMIN, Category.DANGEROUS)
                 .runs(in -> in.node().replication().role(in.reply())));
-        table.add(CommandGroup.GENERIC
-                .command("wait", 3, "3.0.0", "Blocks until replicas have acknowledged this client's writes.")
+        table.add(define(CommandGroup.GENERIC, "wait", 3, "3.0.0", "Blocks until replicas have acknowledged this client's writes.")
                 .arguments("numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .hints("request_policy:all_shards", "response_policy:agg_min")
                 .flags(NOSCRIPT)
                 .categories(Category.CONNECTION)
                 .runs(ReplicationCommands::await));
-        table.add(CommandGroup.GENERIC
-                .command("waitaof", 4, "7.2.0", "Blocks until this client's writes are fsynced to the AOF, locally and on replicas.")
+        table.add(define(CommandGroup.GENERIC, "waitaof", 4, "7.2.0", "Blocks until this client's writes are fsynced to the AOF, locally and on replicas.")
                 .arguments("numlocal:integer numreplicas:integer timeout:integer")
                 .complexity("O(1)")
                 .flags(NOSCRIPT)
                 .categories(Category.CONNECTION)
                 .runs(WaitAofCommand::run));
-        table.add(CommandGroup.SERVER
-                .command("replicaset", -2, "7.0.0", "Internal control command for the operator and the data nodes of a set.")
+        table.add(define(CommandGroup.SERVER, "replicaset", -2, "7.0.0", "Internal control command for the operator and the data nodes of a set.")
                 .flags(ADMIN, NOSCRIPT, LOADING, STALE, NO_MULTI, ALLOW_BUSY, STEERS)
                 .runs(in -> in.node().membership().run(in)));
     }

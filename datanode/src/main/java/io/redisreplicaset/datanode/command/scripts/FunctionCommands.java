@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.scripts;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
@@ -42,22 +43,19 @@ public final class FunctionCommands {
     private FunctionCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SCRIPTING
-                .command("fcall", -3, "7.0.0", "Calls a function.")
+        table.add(define(CommandGroup.SCRIPTING, "fcall", -3, "7.0.0", "Calls a function.")
                 .arguments("function numkeys:integer [key...] [arg...]")
                 .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy(FunctionCommands::declaredFlags)
                 .runs(FunctionCommands::call));
-        table.add(CommandGroup.SCRIPTING
-                .command("fcall_ro", -3, "7.0.0", "Calls a read-only function.")
+        table.add(define(CommandGroup.SCRIPTING, "fcall_ro", -3, "7.0.0", "Calls a read-only function.")
                 .arguments("function numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy(FunctionCommands::declaredFlags)
                 .runs(FunctionCommands::call));
-        table.add(CommandGroup.SCRIPTING
-                .command("function", -2, "7.0.0", "Manages function libraries.")
+        table.add(define(CommandGroup.SCRIPTING, "function", -2, "7.0.0", "Manages function libraries.")
                 .sub(
                         named("load", -3, "7.0.0", "Adds a library.")
                                 .arguments("[REPLACE] function-code")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.scripts;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
@@ -39,36 +40,31 @@ public final class ScriptCommands {
     private ScriptCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SCRIPTING
-                .command("eval", -3, "2.6.0", "Runs a script.")
+        table.add(define(CommandGroup.SCRIPTING, "eval", -3, "2.6.0", "Runs a script.")
                 .arguments("script numkeys:integer [key...] [arg...]")
                 .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy((_, request) -> flagsFromSource(request))
                 .runs(ScriptCommands::evaluate));
-        table.add(CommandGroup.SCRIPTING
-                .command("evalsha", -3, "2.6.0", "Runs a cached script, given its SHA-1 digest.")
+        table.add(define(CommandGroup.SCRIPTING, "evalsha", -3, "2.6.0", "Runs a cached script, given its SHA-1 digest.")
                 .arguments("sha1 numkeys:integer [key...] [arg...]")
                 .flags(NOSCRIPT, STALE, SKIP_MONITOR, MAY_REPLICATE, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS_AND_UPDATES)
                 .declaredBy(ScriptCommands::flagsFromDigest)
                 .runs(in -> run(in, known(in))));
-        table.add(CommandGroup.SCRIPTING
-                .command("eval_ro", -3, "7.0.0", "Runs a read-only script.")
+        table.add(define(CommandGroup.SCRIPTING, "eval_ro", -3, "7.0.0", "Runs a read-only script.")
                 .arguments("script numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy((_, request) -> flagsFromSource(request))
                 .runs(ScriptCommands::evaluate));
-        table.add(CommandGroup.SCRIPTING
-                .command("evalsha_ro", -3, "7.0.0", "Runs a cached read-only script, given its SHA-1 digest.")
+        table.add(define(CommandGroup.SCRIPTING, "evalsha_ro", -3, "7.0.0", "Runs a cached read-only script, given its SHA-1 digest.")
                 .arguments("sha1 numkeys:integer [key...] [arg...]")
                 .flags(READONLY, NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS, RUNS_SCRIPT)
                 .countedKeys(KEY_COUNT, KeyUse.READS)
                 .declaredBy(ScriptCommands::flagsFromDigest)
                 .runs(in -> run(in, known(in))));
-        table.add(CommandGroup.SCRIPTING
-                .command("script", -2, "2.6.0", "Manages the script cache and running scripts.")
+        table.add(define(CommandGroup.SCRIPTING, "script", -2, "2.6.0", "Manages the script cache and running scripts.")
                 .sub(
                         named("debug", 3, "3.2.0", "Accepts only NO: this server has no script debugger.")
                                 .arguments("mode(YES|SYNC|NO)")

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.command.sentinel;
+import java.util.function.Predicate;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ADMIN;
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
@@ -13,7 +15,7 @@ import io.redisreplicaset.datanode.command.BlockReason;
 import io.redisreplicaset.datanode.command.CommandBuilder;
 import io.redisreplicaset.datanode.command.CommandGroup;
 import io.redisreplicaset.datanode.command.CommandHandler;
-import io.redisreplicaset.datanode.command.CommandSpec;
+import io.redisreplicaset.datanode.command.Command;
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.HelpText;
@@ -63,7 +65,7 @@ public final class SentinelCommands {
                 .table(ofNode)
                 .add(named(ofNode, "acl"))
                 .add(like(ofNode, "shutdown").flags(ADMIN).runs(SentinelCommands::shutdown));
-        named(table, "client").subcommands().keySet().removeAll(Set.of("no-touch", "setinfo"));
+        named(table, "client").removeSubcommands(Set.of("no-touch", "setinfo")::contains);
         return table;
     }
 
@@ -75,7 +77,7 @@ public final class SentinelCommands {
         CommandTable table = new SentinelCommands(emulation, (_, _) -> () -> true)
                 .table(ofNode)
                 .add(named(ofNode, "quit"));
-        named(table, "client").subcommands().keySet().retainAll(Set.of("id", "info", "getname", "setname", "setinfo"));
+        named(table, "client").removeSubcommands(Predicate.not(Set.of("id", "info", "getname", "setname", "setinfo")::contains));
         return table;
     }
 
@@ -93,14 +95,14 @@ public final class SentinelCommands {
     }
 
     /// A stub of SENTINEL, so that ACL rules can name it even on a node without a Sentinel.
-    public static CommandSpec forRules() {
+    public static Command forRules() {
         return sentinelCommand((_, subcommand) -> {
             throw new IllegalStateException("the ACL stub of SENTINEL cannot run " + subcommand);
         });
     }
 
-    private static CommandSpec sentinelCommand(BiConsumer<Invocation, Subcommand> run) {
-        CommandBuilder command = always(CommandGroup.SENTINEL.command("sentinel", -2, "2.8.4", "Queries and controls a Sentinel."))
+    private static Command sentinelCommand(BiConsumer<Invocation, Subcommand> run) {
+        CommandBuilder command = always(define(CommandGroup.SENTINEL, "sentinel", -2, "2.8.4", "Queries and controls a Sentinel."))
                 .flags(ADMIN);
         for (Subcommand each : Subcommand.values()) {
             command.sub(
@@ -113,12 +115,12 @@ public final class SentinelCommands {
                 .container();
     }
 
-    private static CommandSpec named(CommandTable table, String name) {
-        return Objects.requireNonNull(table.named(name), name);
+    private static Command named(CommandTable table, String name) {
+        return Objects.requireNonNull(table.command(name), name);
     }
 
     private static CommandBuilder like(CommandTable ofNode, String name) {
-        return always(CommandBuilder.like(named(ofNode, name)));
+        return always(CommandBuilder.like(named(ofNode, name).spec()));
     }
 
     /// Allows a command in every server state: loading, stale, busy or paused.

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -44,16 +45,14 @@ final class SetAlgebra {
     }
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SET
-                .command("sinter", -2, "1.0.0", "Returns the members that are in all of the sets.")
+        table.add(define(CommandGroup.SET, "sinter", -2, "1.0.0", "Returns the members that are in all of the sets.")
                 .arguments("key...")
                 .complexity("O(N*M)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
                 .runs(replying(INTERSECTION)));
-        table.add(CommandGroup.SET
-                .command(
+        table.add(define(CommandGroup.SET, 
                         "sinterstore",
                         -3,
                         "1.0.0",
@@ -64,16 +63,14 @@ final class SetAlgebra {
                 .key(KeyUse.UPDATES)
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(INTERSECTION)));
-        table.add(CommandGroup.SET
-                .command("sunion", -2, "1.0.0", "Returns the members that are in any of the sets.")
+        table.add(define(CommandGroup.SET, "sunion", -2, "1.0.0", "Returns the members that are in any of the sets.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
                 .runs(replying(SetAlgebra::unite)));
-        table.add(CommandGroup.SET
-                .command(
+        table.add(define(CommandGroup.SET, 
                         "sunionstore", -3, "1.0.0", "Stores the result of SUNION in a key.")
                 .arguments("destination:key key:key1...")
                 .complexity("O(N)")
@@ -81,16 +78,14 @@ final class SetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(SetAlgebra::unite)));
-        table.add(CommandGroup.SET
-                .command("sdiff", -2, "1.0.0", "Returns the members that are only in the first set.")
+        table.add(define(CommandGroup.SET, "sdiff", -2, "1.0.0", "Returns the members that are only in the first set.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
                 .runs(replying(SetAlgebra::subtract)));
-        table.add(CommandGroup.SET
-                .command(
+        table.add(define(CommandGroup.SET, 
                         "sdiffstore",
                         -3,
                         "1.0.0",
@@ -101,8 +96,7 @@ final class SetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .keys(2, -1, KeyUse.READS)
                 .runs(storing(SetAlgebra::subtract)));
-        table.add(CommandGroup.SET
-                .command("sintercard", -3, "7.0.0", "Counts the members that are in all of the sets.")
+        table.add(define(CommandGroup.SET, "sintercard", -3, "7.0.0", "Counts the members that are in all of the sets.")
                 .arguments("numkeys:integer key... [LIMIT=limit:integer]")
                 .complexity("O(N*M)")
                 .flags(READONLY)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -24,48 +25,42 @@ public final class SetCommands {
     private SetCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SET
-                .command("sadd", -3, "1.0.0", "Adds members to a set.")
+        table.add(define(CommandGroup.SET, "sadd", -3, "1.0.0", "Adds members to a set.")
                 .arguments("key member...")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .prefetchesElement(2)
                 .runs(SetCommands::add));
-        table.add(CommandGroup.SET
-                .command("srem", -3, "1.0.0", "Removes members.")
+        table.add(define(CommandGroup.SET, "srem", -3, "1.0.0", "Removes members.")
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .prefetchesElement(2)
                 .runs(SetCommands::remove));
-        table.add(CommandGroup.SET
-                .command("smove", 4, "1.0.0", "Moves a member to another set.")
+        table.add(define(CommandGroup.SET, "smove", 4, "1.0.0", "Moves a member to another set.")
                 .arguments("source:key destination:key1 member")
                 .complexity("O(1)")
                 .flags(WRITE, FAST)
                 .key(KeyUse.READS_AND_REMOVES)
                 .key(2, KeyUse.ADDS)
                 .runs(SetCommands::move));
-        table.add(CommandGroup.SET
-                .command("sismember", 3, "1.0.0", "Checks whether a set contains a value.")
+        table.add(define(CommandGroup.SET, "sismember", 3, "1.0.0", "Checks whether a set contains a value.")
                 .arguments("key member")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
                 .prefetchesElement(2)
                 .runs(in -> in.reply().integer(contains(in, in.set(in.lookupRead(1)), 2) ? 1 : 0)));
-        table.add(CommandGroup.SET
-                .command("smismember", -3, "6.2.0", "Checks which of several values a set contains.")
+        table.add(define(CommandGroup.SET, "smismember", -3, "6.2.0", "Checks which of several values a set contains.")
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(SetCommands::areMembers));
-        table.add(CommandGroup.SET
-                .command("scard", 2, "1.0.0", "Counts the members of a set.")
+        table.add(define(CommandGroup.SET, "scard", 2, "1.0.0", "Counts the members of a set.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -74,16 +69,14 @@ public final class SetCommands {
                     SetValue set = in.set(in.lookupRead(1));
                     in.reply().integer(set == null ? 0 : set.size());
                 }));
-        table.add(CommandGroup.SET
-                .command("smembers", 2, "1.0.0", "Lists the members of a set.")
+        table.add(define(CommandGroup.SET, "smembers", 2, "1.0.0", "Lists the members of a set.")
                 .arguments("key")
                 .complexity("O(N)")
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(SetCommands::members));
-        table.add(CommandGroup.SET
-                .command("sscan", -3, "2.8.0", "Returns the next batch of set members for a cursor.")
+        table.add(define(CommandGroup.SET, "sscan", -3, "2.8.0", "Returns the next batch of set members for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

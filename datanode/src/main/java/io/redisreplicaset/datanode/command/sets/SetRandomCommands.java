@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
@@ -34,16 +35,14 @@ final class SetRandomCommands {
     private SetRandomCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SET
-                .command("spop", -2, "1.0.0", "Pops random members from a set.")
+        table.add(define(CommandGroup.SET, "spop", -2, "1.0.0", "Pops random members from a set.")
                 .arguments("key [count:integer@3.2.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(SetRandomCommands::pop));
-        table.add(CommandGroup.SET
-                .command("srandmember", -2, "1.0.0", "Picks set members at random.")
+        table.add(define(CommandGroup.SET, "srandmember", -2, "1.0.0", "Picks set members at random.")
                 .arguments("key [count:integer@2.6.0]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sortedsets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -80,8 +81,7 @@ final class SortedSetAlgebra {
     private record Options(DoubleBinaryOperator aggregate, boolean showsScores, List<Source> sources) {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SORTED_SET
-                .command("zunion", -3, "6.2.0", "Returns the members that are in any of the sorted sets.")
+        table.add(define(CommandGroup.SORTED_SET, "zunion", -3, "6.2.0", "Returns the members that are in any of the sorted sets.")
                 .arguments("""
                         numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
                         [WITHSCORES]
@@ -90,8 +90,7 @@ final class SortedSetAlgebra {
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(replying(Operation.UNION)));
-        table.add(CommandGroup.SORTED_SET
-                .command(
+        table.add(define(CommandGroup.SORTED_SET, 
                         "zunionstore",
                         -4,
                         "2.0.0",
@@ -105,8 +104,7 @@ final class SortedSetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.UNION)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zinter", -3, "6.2.0", "Returns the members that are in all of the sorted sets.")
+        table.add(define(CommandGroup.SORTED_SET, "zinter", -3, "6.2.0", "Returns the members that are in all of the sorted sets.")
                 .arguments("""
                         numkeys:integer key... [WEIGHTS=weight:integer...] [AGGREGATE=aggregate(SUM|MIN|MAX)]
                         [WITHSCORES]
@@ -115,8 +113,7 @@ final class SortedSetAlgebra {
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(replying(Operation.INTER)));
-        table.add(CommandGroup.SORTED_SET
-                .command(
+        table.add(define(CommandGroup.SORTED_SET, 
                         "zinterstore",
                         -4,
                         "2.0.0",
@@ -130,15 +127,13 @@ final class SortedSetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.INTER)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zdiff", -3, "6.2.0", "Returns the members that are only in the first sorted set.")
+        table.add(define(CommandGroup.SORTED_SET, "zdiff", -3, "6.2.0", "Returns the members that are only in the first sorted set.")
                 .arguments("numkeys:integer key... [WITHSCORES]")
                 .complexity("O(L + (N-K)log(N))")
                 .flags(READONLY)
                 .countedKeys(1, KeyUse.READS)
                 .runs(replying(Operation.DIFF)));
-        table.add(CommandGroup.SORTED_SET
-                .command(
+        table.add(define(CommandGroup.SORTED_SET, 
                         "zdiffstore",
                         -4,
                         "6.2.0",
@@ -149,8 +144,7 @@ final class SortedSetAlgebra {
                 .key(KeyUse.OVERWRITES)
                 .countedKeys(2, KeyUse.READS)
                 .runs(storing(Operation.DIFF)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zintercard", -3, "7.0.0", "Counts the members that are in all of the sorted sets.")
+        table.add(define(CommandGroup.SORTED_SET, "zintercard", -3, "7.0.0", "Counts the members that are in all of the sorted sets.")
                 .arguments("numkeys:integer key... [LIMIT=limit:integer]")
                 .complexity("O(N*K)")
                 .flags(READONLY)

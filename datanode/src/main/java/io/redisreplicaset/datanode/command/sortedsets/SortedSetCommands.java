@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sortedsets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.FREES_MEMORY;
@@ -32,16 +33,14 @@ public final class SortedSetCommands {
     private SortedSetCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.SORTED_SET
-                .command("zrem", -3, "1.2.0", "Removes members.")
+        table.add(define(CommandGroup.SORTED_SET, "zrem", -3, "1.2.0", "Removes members.")
                 .arguments("key member...")
                 .complexity("O(M*log(N))")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .prefetchesElement(2)
                 .runs(SortedSetCommands::remove));
-        table.add(CommandGroup.SORTED_SET
-                .command("zcard", 2, "1.2.0", "Counts the members of a sorted set.")
+        table.add(define(CommandGroup.SORTED_SET, "zcard", 2, "1.2.0", "Counts the members of a sorted set.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -50,48 +49,42 @@ public final class SortedSetCommands {
                     SortedSetValue set = in.sortedSet(in.lookupRead(1));
                     in.reply().integer(set == null ? 0 : set.size());
                 }));
-        table.add(CommandGroup.SORTED_SET
-                .command("zscore", 3, "1.2.0", "Returns a member's score.")
+        table.add(define(CommandGroup.SORTED_SET, "zscore", 3, "1.2.0", "Returns a member's score.")
                 .arguments("key member")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(in -> replyScore(in, in.sortedSet(in.lookupRead(1)), 2)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zmscore", -3, "6.2.0", "Returns the scores of several members.")
+        table.add(define(CommandGroup.SORTED_SET, "zmscore", -3, "6.2.0", "Returns the scores of several members.")
                 .arguments("key member...")
                 .complexity("O(N)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(SortedSetCommands::scores));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrank", 3, "2.0.0", "Returns a member's rank, counted from the lowest score.")
+        table.add(define(CommandGroup.SORTED_SET, "zrank", 3, "2.0.0", "Returns a member's rank, counted from the lowest score.")
                 .arguments("key member")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(in -> rank(in, false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrevrank", 3, "2.0.0", "Returns a member's rank, counted from the highest score.")
+        table.add(define(CommandGroup.SORTED_SET, "zrevrank", 3, "2.0.0", "Returns a member's rank, counted from the highest score.")
                 .arguments("key member")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .prefetchesElement(2)
                 .runs(in -> rank(in, true)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zscan", -3, "2.8.0", "Returns the next batch of sorted set members for a cursor.")
+        table.add(define(CommandGroup.SORTED_SET, "zscan", -3, "2.8.0", "Returns the next batch of sorted set members for a cursor.")
                 .arguments("key cursor:integer [MATCH=pattern:pattern] [COUNT=count:integer]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(SortedSetCommands::scan));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrandmember", -2, "6.2.0", "Picks sorted set members at random.")
+        table.add(define(CommandGroup.SORTED_SET, "zrandmember", -2, "6.2.0", "Picks sorted set members at random.")
                 .arguments("key [options(count:integer [WITHSCORES])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sortedsets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -24,43 +25,37 @@ final class SortedSetPops {
     private SortedSetPops() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SORTED_SET
-                .command("zpopmin", -2, "5.0.0", "Pops the members with the lowest scores.")
+        table.add(define(CommandGroup.SORTED_SET, "zpopmin", -2, "5.0.0", "Pops the members with the lowest scores.")
                 .arguments("key [count:integer]")
                 .complexity("O(log(N)*M)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(true)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zpopmax", -2, "5.0.0", "Pops the members with the highest scores.")
+        table.add(define(CommandGroup.SORTED_SET, "zpopmax", -2, "5.0.0", "Pops the members with the highest scores.")
                 .arguments("key [count:integer]")
                 .complexity("O(log(N)*M)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(popping(false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("bzpopmin", -3, "5.0.0", "Pops the member with the lowest score, blocking until there is one.")
+        table.add(define(CommandGroup.SORTED_SET, "bzpopmin", -3, "5.0.0", "Pops the member with the lowest score, blocking until there is one.")
                 .arguments("key... timeout:double")
                 .complexity("O(log(N))")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(true)));
-        table.add(CommandGroup.SORTED_SET
-                .command("bzpopmax", -3, "5.0.0", "Pops the member with the highest score, blocking until there is one.")
+        table.add(define(CommandGroup.SORTED_SET, "bzpopmax", -3, "5.0.0", "Pops the member with the highest score, blocking until there is one.")
                 .arguments("key... timeout:double")
                 .complexity("O(log(N))")
                 .flags(WRITE, NOSCRIPT, BLOCKING, FAST, FREES_MEMORY)
                 .keys(1, -2, KeyUse.READS_AND_REMOVES)
                 .runs(poppingOrWaiting(false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zmpop", -4, "7.0.0", "Pops members from the first non-empty sorted set.")
+        table.add(define(CommandGroup.SORTED_SET, "zmpop", -4, "7.0.0", "Pops members from the first non-empty sorted set.")
                 .arguments("numkeys:integer key... where(MIN|MAX) [COUNT=count:integer]")
                 .complexity("O(M*log(N))")
                 .flags(WRITE, FREES_MEMORY)
                 .countedKeys(1, KeyUse.READS_AND_REMOVES)
                 .runs(in -> popFromFirst(in, 1, false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("bzmpop", -5, "7.0.0", "Like ZMPOP, but blocks while all sorted sets are empty.")
+        table.add(define(CommandGroup.SORTED_SET, "bzmpop", -5, "7.0.0", "Like ZMPOP, but blocks while all sorted sets are empty.")
                 .arguments("timeout:double numkeys:integer key... where(MIN|MAX) [COUNT=count:integer]")
                 .complexity("O(M*log(N))")
                 .flags(WRITE, BLOCKING, FREES_MEMORY)

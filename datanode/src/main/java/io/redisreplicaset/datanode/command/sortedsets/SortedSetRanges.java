@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sortedsets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -25,8 +26,7 @@ final class SortedSetRanges {
     private SortedSetRanges() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SORTED_SET
-                .command("zrange", -4, "1.2.0", "Returns the members in a rank, score or lexicographic range.")
+        table.add(define(CommandGroup.SORTED_SET, "zrange", -4, "1.2.0", "Returns the members in a rank, score or lexicographic range.")
                 .arguments("""
                         key start stop [sortby(BYSCORE|BYLEX)@6.2.0] [REV@6.2.0]
                         [LIMIT=offset_count(offset:integer count:integer)@6.2.0] [WITHSCORES]
@@ -35,16 +35,14 @@ final class SortedSetRanges {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.ANY, false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrevrange", -4, "1.2.0", "The same as ZRANGE with REV.")
+        table.add(define(CommandGroup.SORTED_SET, "zrevrange", -4, "1.2.0", "The same as ZRANGE with REV.")
                 .arguments("key start:integer stop:integer [WITHSCORES]")
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE REV")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.POSITIONS, true)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrangebyscore", -4, "1.0.5", "The same as ZRANGE with BYSCORE.")
+        table.add(define(CommandGroup.SORTED_SET, "zrangebyscore", -4, "1.0.5", "The same as ZRANGE with BYSCORE.")
                 .arguments("""
                         key min:double max:double [WITHSCORES@2.0.0]
                         [LIMIT=offset_count(offset:integer count:integer)]
@@ -54,32 +52,28 @@ final class SortedSetRanges {
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.SCORES, false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrevrangebyscore", -4, "2.2.0", "The same as ZRANGE with BYSCORE and REV.")
+        table.add(define(CommandGroup.SORTED_SET, "zrevrangebyscore", -4, "2.2.0", "The same as ZRANGE with BYSCORE and REV.")
                 .arguments("key max:double min:double [WITHSCORES] [LIMIT=offset_count(offset:integer count:integer)]")
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE REV BYSCORE")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.SCORES, true)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX.")
+        table.add(define(CommandGroup.SORTED_SET, "zrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX.")
                 .arguments("key min max [LIMIT=offset_count(offset:integer count:integer)]")
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE BYLEX")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.MEMBERS, false)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrevrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX and REV.")
+        table.add(define(CommandGroup.SORTED_SET, "zrevrangebylex", -4, "2.8.9", "The same as ZRANGE with BYLEX and REV.")
                 .arguments("key max min [LIMIT=offset_count(offset:integer count:integer)]")
                 .complexity("O(log(N)+M)")
                 .deprecated("6.2.0", "ZRANGE REV BYLEX")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(listing(RangeQuery.Kind.MEMBERS, true)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zrangestore", -5, "6.2.0", "Stores the result of ZRANGE in a key.")
+        table.add(define(CommandGroup.SORTED_SET, "zrangestore", -5, "6.2.0", "Stores the result of ZRANGE in a key.")
                 .arguments("""
                         dst:key src:key1 min max [sortby(BYSCORE|BYLEX)] [REV]
                         [LIMIT=offset_count(offset:integer count:integer)]
@@ -89,36 +83,31 @@ final class SortedSetRanges {
                 .key(KeyUse.OVERWRITES)
                 .key(2, KeyUse.READS)
                 .runs(SortedSetRanges::store));
-        table.add(CommandGroup.SORTED_SET
-                .command("zcount", 4, "2.0.0", "Counts the members in a score range.")
+        table.add(define(CommandGroup.SORTED_SET, "zcount", 4, "2.0.0", "Counts the members in a score range.")
                 .arguments("key min:double max:double")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(counting(RangeQuery.Kind.SCORES)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zlexcount", 4, "2.8.9", "Counts the members in a lexicographic range.")
+        table.add(define(CommandGroup.SORTED_SET, "zlexcount", 4, "2.8.9", "Counts the members in a lexicographic range.")
                 .arguments("key min max")
                 .complexity("O(log(N))")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(counting(RangeQuery.Kind.MEMBERS)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zremrangebyrank", 4, "2.0.0", "Removes the members in a rank range.")
+        table.add(define(CommandGroup.SORTED_SET, "zremrangebyrank", 4, "2.0.0", "Removes the members in a rank range.")
                 .arguments("key start:integer stop:integer")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(removing(RangeQuery.Kind.POSITIONS)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zremrangebyscore", 4, "1.2.0", "Removes the members in a score range.")
+        table.add(define(CommandGroup.SORTED_SET, "zremrangebyscore", 4, "1.2.0", "Removes the members in a score range.")
                 .arguments("key min:double max:double")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(removing(RangeQuery.Kind.SCORES)));
-        table.add(CommandGroup.SORTED_SET
-                .command("zremrangebylex", 4, "2.8.9", "Removes the members in a lexicographic range.")
+        table.add(define(CommandGroup.SORTED_SET, "zremrangebylex", 4, "2.8.9", "Removes the members in a lexicographic range.")
                 .arguments("key min max")
                 .complexity("O(log(N)+M)")
                 .flags(WRITE, FREES_MEMORY)

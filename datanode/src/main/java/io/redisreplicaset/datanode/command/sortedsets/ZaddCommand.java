@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.sortedsets;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -20,8 +21,7 @@ final class ZaddCommand {
     private ZaddCommand() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.SORTED_SET
-                .command("zadd", -4, "1.2.0", "Sets the scores of sorted set members, adding those that are missing.")
+        table.add(define(CommandGroup.SORTED_SET, "zadd", -4, "1.2.0", "Sets the scores of sorted set members, adding those that are missing.")
                 .arguments("""
                         key [condition(NX|XX)@3.0.2] [comparison(GT|LT)@6.2.0] [CH=change:token@3.0.2]
                         [INCR=increment:token@3.0.2] score_member(score:double member)...
@@ -31,8 +31,7 @@ final class ZaddCommand {
                 .key(KeyUse.UPDATES)
                 .prefetchesElement(-1)
                 .runs(ZaddCommand::add));
-        table.add(CommandGroup.SORTED_SET
-                .command("zincrby", 4, "1.2.0", "Adds to the score of a member.")
+        table.add(define(CommandGroup.SORTED_SET, "zincrby", 4, "1.2.0", "Adds to the score of a member.")
                 .arguments("key increment:integer member")
                 .complexity("O(log(N))")
                 .flags(WRITE, DENYOOM, FAST)

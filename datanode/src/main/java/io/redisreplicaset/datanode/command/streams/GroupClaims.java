@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
 import static io.redisreplicaset.datanode.command.CommandFlag.WRITE;
@@ -35,8 +36,7 @@ final class GroupClaims {
     private GroupClaims() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STREAM
-                .command("xclaim", -6, "5.0.0", "Transfers pending entries to another consumer.")
+        table.add(define(CommandGroup.STREAM, "xclaim", -6, "5.0.0", "Transfers pending entries to another consumer.")
                 .arguments("""
                         key group consumer min-idle-time 'ID'... [IDLE=ms:integer]
                         [TIME=unix-time-milliseconds:unix-time] [RETRYCOUNT=count:integer] [FORCE] [JUSTID]
@@ -47,8 +47,7 @@ final class GroupClaims {
                 .flags(WRITE, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(GroupClaims::claim));
-        table.add(CommandGroup.STREAM
-                .command("xautoclaim", -6, "6.2.0", "Scans for idle pending entries and transfers them to a consumer.")
+        table.add(define(CommandGroup.STREAM, "xautoclaim", -6, "6.2.0", "Scans for idle pending entries and transfers them to a consumer.")
                 .arguments("key group consumer min-idle-time start [COUNT=count:integer] [JUSTID]")
                 .complexity("O(1)")
                 .hints("nondeterministic_output")

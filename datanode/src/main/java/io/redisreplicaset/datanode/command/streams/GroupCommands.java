@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
@@ -28,8 +29,7 @@ final class GroupCommands {
     private GroupCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STREAM
-                .command("xgroup", -2, "5.0.0", "Manages consumer groups.")
+        table.add(define(CommandGroup.STREAM, "xgroup", -2, "5.0.0", "Manages consumer groups.")
                 .sub(
                         named("create", -5, "5.0.0", "Adds a consumer group to a stream.")
                                 .arguments("""
@@ -79,15 +79,13 @@ final class GroupCommands {
                         GroupCommands::setId)
                 .sub(HelpText.since("5.0.0"), HelpText.OF_SUBCOMMANDS)
                 .container());
-        table.add(CommandGroup.STREAM
-                .command("xack", -4, "5.0.0", "Acknowledges entries, so that they are no longer pending.")
+        table.add(define(CommandGroup.STREAM, "xack", -4, "5.0.0", "Acknowledges entries, so that they are no longer pending.")
                 .arguments("key group 'ID'...")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.UPDATES)
                 .runs(GroupCommands::acknowledge));
-        table.add(CommandGroup.STREAM
-                .command("xpending", -3, "5.0.0", "Reports the entries that were delivered but not acknowledged.")
+        table.add(define(CommandGroup.STREAM, "xpending", -3, "5.0.0", "Reports the entries that were delivered but not acknowledged.")
                 .arguments("key group [filters([IDLE=min-idle-time:integer@6.2.0] start end count:integer [consumer])]")
                 .complexity("O(N)")
                 .hints("nondeterministic_output")

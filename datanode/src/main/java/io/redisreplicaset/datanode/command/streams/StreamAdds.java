@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -26,8 +27,7 @@ final class StreamAdds {
     private StreamAdds() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STREAM
-                .command("xadd", -5, "5.0.0", "Adds an entry to a stream.")
+        table.add(define(CommandGroup.STREAM, "xadd", -5, "5.0.0", "Adds an entry to a stream.")
                 .arguments("""
                         key [NOMKSTREAM@6.2.0]
                         [trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]
@@ -39,8 +39,7 @@ final class StreamAdds {
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.UPDATES)
                 .runs(StreamAdds::add));
-        table.add(CommandGroup.STREAM
-                .command("xtrim", -4, "5.0.0", "Removes the oldest entries of a stream.")
+        table.add(define(CommandGroup.STREAM, "xtrim", -4, "5.0.0", "Removes the oldest entries of a stream.")
                 .arguments("""
                         key
                         trim(strategy(MAXLEN|MINID@6.2.0) [operator('='=equal:token|'~'=approximately:token)]

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -22,8 +23,7 @@ public final class StreamCommands {
     private StreamCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.STREAM
-                .command("xlen", 2, "5.0.0", "Counts the entries of a stream.")
+        table.add(define(CommandGroup.STREAM, "xlen", 2, "5.0.0", "Counts the entries of a stream.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
@@ -32,29 +32,25 @@ public final class StreamCommands {
                     StreamValue stream = in.stream(in.lookupRead(1));
                     in.reply().integer(stream == null ? 0 : stream.size());
                 }));
-        table.add(CommandGroup.STREAM
-                .command("xrange", -4, "5.0.0", "Returns the entries between two ids.")
+        table.add(define(CommandGroup.STREAM, "xrange", -4, "5.0.0", "Returns the entries between two ids.")
                 .arguments("key start end [COUNT=count:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> range(in, false)));
-        table.add(CommandGroup.STREAM
-                .command("xrevrange", -4, "5.0.0", "Returns the entries between two ids, newest first.")
+        table.add(define(CommandGroup.STREAM, "xrevrange", -4, "5.0.0", "Returns the entries between two ids, newest first.")
                 .arguments("key end start [COUNT=count:integer]")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(in -> range(in, true)));
-        table.add(CommandGroup.STREAM
-                .command("xdel", -3, "5.0.0", "Deletes entries.")
+        table.add(define(CommandGroup.STREAM, "xdel", -3, "5.0.0", "Deletes entries.")
                 .arguments("key 'ID'...")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.REMOVES)
                 .runs(StreamCommands::delete));
-        table.add(CommandGroup.STREAM
-                .command("xsetid", -3, "5.0.0", "Changes the last id of a stream.")
+        table.add(define(CommandGroup.STREAM, "xsetid", -3, "5.0.0", "Changes the last id of a stream.")
                 .arguments("""
                         key last-id [ENTRIESADDED=entries_added:integer@7.0.0]
                         [MAXDELETEDID=max_deleted_entry_id@7.0.0]

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandBuilder.named;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -27,8 +28,7 @@ final class StreamInfo {
     private StreamInfo() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STREAM
-                .command("xinfo", -2, "5.0.0", "Describes streams, consumer groups and consumers.")
+        table.add(define(CommandGroup.STREAM, "xinfo", -2, "5.0.0", "Describes streams, consumer groups and consumers.")
                 .sub(
                         named("consumers", 4, "5.0.0", "Describes the consumers of a group.")
                                 .arguments("key groupname")

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.streams;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.BLOCKING;
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
@@ -29,15 +30,13 @@ final class StreamReads {
     private StreamReads() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STREAM
-                .command("xread", -4, "5.0.0", "Reads the stream entries after an id, optionally blocking for new ones.")
+        table.add(define(CommandGroup.STREAM, "xread", -4, "5.0.0", "Reads the stream entries after an id, optionally blocking for new ones.")
                 .arguments("[COUNT=count:integer] [BLOCK=milliseconds:integer] STREAMS=streams(key... 'ID'...)")
                 .complexity("O(N)")
                 .flags(READONLY, BLOCKING)
                 .keys(ReadOptions.keySpec(1))
                 .runs(StreamReads::read));
-        table.add(CommandGroup.STREAM
-                .command(
+        table.add(define(CommandGroup.STREAM, 
                         "xreadgroup", -7, "5.0.0", "Reads stream entries as a consumer of a group, optionally blocking for new ones.")
                 .arguments("""
                         GROUP=group_consumer(group consumer) [COUNT=count:integer] [BLOCK=milliseconds:integer]

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.strings;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.READONLY;
 
@@ -18,8 +19,7 @@ final class LcsCommand {
     private LcsCommand() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STRING
-                .command("lcs", -3, "7.0.0", "Computes the longest common subsequence of two strings.")
+        table.add(define(CommandGroup.STRING, "lcs", -3, "7.0.0", "Computes the longest common subsequence of two strings.")
                 .arguments("key1:key key2:key [LEN] [IDX] [MINMATCHLEN=len:integer] [WITHMATCHLEN]")
                 .complexity("O(N*M)")
                 .flags(READONLY)

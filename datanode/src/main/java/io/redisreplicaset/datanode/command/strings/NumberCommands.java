@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.strings;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -26,36 +27,31 @@ final class NumberCommands {
     private NumberCommands() {}
 
     static void register(CommandTable table) {
-        table.add(CommandGroup.STRING
-                .command("incr", 2, "1.0.0", "Adds 1 to a key's integer value.")
+        table.add(define(CommandGroup.STRING, "incr", 2, "1.0.0", "Adds 1 to a key's integer value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, 1)));
-        table.add(CommandGroup.STRING
-                .command("decr", 2, "1.0.0", "Subtracts 1 from a key's integer value.")
+        table.add(define(CommandGroup.STRING, "decr", 2, "1.0.0", "Subtracts 1 from a key's integer value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, -1)));
-        table.add(CommandGroup.STRING
-                .command("incrby", 3, "1.0.0", "Adds an amount to a key's integer value.")
+        table.add(define(CommandGroup.STRING, "incrby", 3, "1.0.0", "Adds an amount to a key's integer value.")
                 .arguments("key increment:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(in -> add(in, in.whole(2))));
-        table.add(CommandGroup.STRING
-                .command("decrby", 3, "1.0.0", "Subtracts an amount from a key's integer value.")
+        table.add(define(CommandGroup.STRING, "decrby", 3, "1.0.0", "Subtracts an amount from a key's integer value.")
                 .arguments("key decrement:integer")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(NumberCommands::decrBy));
-        table.add(CommandGroup.STRING
-                .command("incrbyfloat", 3, "2.6.0", "Adds a floating-point number to a key's value.")
+        table.add(define(CommandGroup.STRING, "incrbyfloat", 3, "2.6.0", "Adds a floating-point number to a key's value.")
                 .arguments("key increment:double")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)

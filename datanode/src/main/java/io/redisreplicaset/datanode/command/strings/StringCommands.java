@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.strings;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.DENYOOM;
 import static io.redisreplicaset.datanode.command.CommandFlag.FAST;
@@ -29,15 +30,13 @@ public final class StringCommands {
     private StringCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.STRING
-                .command("get", 2, "1.0.0", "Reads a key's string value.")
+        table.add(define(CommandGroup.STRING, "get", 2, "1.0.0", "Reads a key's string value.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.READS)
                 .runs(StringCommands::get));
-        table.add(CommandGroup.STRING
-                .command("set", -3, "1.0.0", "Stores a string in a key, replacing a value of any type.")
+        table.add(define(CommandGroup.STRING, "set", -3, "1.0.0", "Stores a string in a key, replacing a value of any type.")
                 .arguments("""
                         key value [condition(NX|XX)@2.6.12] [GET@6.2.0]
                         [expiration(EX=seconds:integer@2.6.12|PX=milliseconds:integer@2.6.12|
@@ -50,32 +49,28 @@ public final class StringCommands {
                 .keyUseBy(SetCommand::keyUse)
                 .largeValue(2)
                 .runs(SetCommand::set));
-        table.add(CommandGroup.STRING
-                .command("setnx", 3, "1.0.0", "Stores a string unless the key exists.")
+        table.add(define(CommandGroup.STRING, "setnx", 3, "1.0.0", "Stores a string unless the key exists.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.CREATES)
                 .largeValue(2)
                 .runs(SetCommand::setNx));
-        table.add(CommandGroup.STRING
-                .command("setex", 4, "2.0.0", "Stores a string with a TTL in seconds.")
+        table.add(define(CommandGroup.STRING, "setex", 4, "2.0.0", "Stores a string with a TTL in seconds.")
                 .arguments("key seconds:integer value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .largeValue(3)
                 .runs(SetCommand::setEx));
-        table.add(CommandGroup.STRING
-                .command("psetex", 4, "2.6.0", "Stores a string with a TTL in milliseconds.")
+        table.add(define(CommandGroup.STRING, "psetex", 4, "2.6.0", "Stores a string with a TTL in milliseconds.")
                 .arguments("key milliseconds:integer value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.OVERWRITES)
                 .largeValue(3)
                 .runs(SetCommand::pSetEx));
-        table.add(CommandGroup.STRING
-                .command("getset", 3, "1.0.0", "Stores a string and returns the previous one.")
+        table.add(define(CommandGroup.STRING, "getset", 3, "1.0.0", "Stores a string and returns the previous one.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .deprecated("6.2.0", "SET !GET")
@@ -83,22 +78,19 @@ public final class StringCommands {
                 .key(KeyUse.READS_AND_UPDATES)
                 .largeValue(2)
                 .runs(StringCommands::getSet));
-        table.add(CommandGroup.STRING
-                .command("getdel", 2, "6.2.0", "Reads a key's string value, then deletes the key.")
+        table.add(define(CommandGroup.STRING, "getdel", 2, "6.2.0", "Reads a key's string value, then deletes the key.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::getDel));
-        table.add(CommandGroup.STRING
-                .command("delifeq", 3, "9.0.0", "Deletes a key if its value equals the argument.")
+        table.add(define(CommandGroup.STRING, "delifeq", 3, "9.0.0", "Deletes a key if its value equals the argument.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, FAST, FREES_MEMORY)
                 .key(KeyUse.READS_AND_REMOVES)
                 .runs(StringCommands::deleteIfEqual));
-        table.add(CommandGroup.STRING
-                .command("getex", -2, "6.2.0", "Reads a key's string value, and optionally changes its TTL.")
+        table.add(define(CommandGroup.STRING, "getex", -2, "6.2.0", "Reads a key's string value, and optionally changes its TTL.")
                 .arguments("""
                         key
                         [expiration(EX=seconds:integer|PX=milliseconds:integer|EXAT=unix-time-seconds:unix-time|
@@ -108,54 +100,47 @@ public final class StringCommands {
                 .flags(WRITE, FAST)
                 .key(KeyUse.READS_AND_UPDATES)
                 .runs(SetCommand::getEx));
-        table.add(CommandGroup.STRING
-                .command("strlen", 2, "2.2.0", "Returns the size of a string in bytes.")
+        table.add(define(CommandGroup.STRING, "strlen", 2, "2.2.0", "Returns the size of a string in bytes.")
                 .arguments("key")
                 .complexity("O(1)")
                 .flags(READONLY, FAST)
                 .key(KeyUse.INSPECTS)
                 .runs(StringCommands::strLen));
-        table.add(CommandGroup.STRING
-                .command("append", 3, "2.0.0", "Adds bytes to the end of a value.")
+        table.add(define(CommandGroup.STRING, "append", 3, "2.0.0", "Adds bytes to the end of a value.")
                 .arguments("key value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM, FAST)
                 .key(KeyUse.ADDS)
                 .largeValue(2)
                 .runs(StringCommands::append));
-        table.add(CommandGroup.STRING
-                .command("getrange", 4, "2.4.0", "Returns a byte range of a string.")
+        table.add(define(CommandGroup.STRING, "getrange", 4, "2.4.0", "Returns a byte range of a string.")
                 .arguments("key start:integer end:integer")
                 .complexity("O(N)")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(StringCommands::getRange));
-        table.add(CommandGroup.STRING
-                .command("substr", 4, "1.0.0", "The old name of GETRANGE.")
+        table.add(define(CommandGroup.STRING, "substr", 4, "1.0.0", "The old name of GETRANGE.")
                 .arguments("key start:integer end:integer")
                 .complexity("O(N)")
                 .deprecated("2.0.0", "GETRANGE")
                 .flags(READONLY)
                 .key(KeyUse.READS)
                 .runs(StringCommands::getRange));
-        table.add(CommandGroup.STRING
-                .command("setrange", 4, "2.2.0", "Overwrites a part of a value.")
+        table.add(define(CommandGroup.STRING, "setrange", 4, "2.2.0", "Overwrites a part of a value.")
                 .arguments("key offset:integer value")
                 .complexity("O(1)")
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .largeValue(3)
                 .runs(StringCommands::setRange));
-        table.add(CommandGroup.STRING
-                .command("mget", -2, "1.0.0", "Reads the string values of several keys.")
+        table.add(define(CommandGroup.STRING, "mget", -2, "1.0.0", "Reads the string values of several keys.")
                 .arguments("key...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard")
                 .flags(READONLY, FAST)
                 .keys(1, -1, KeyUse.READS)
                 .runs(StringCommands::mGet));
-        table.add(CommandGroup.STRING
-                .command("mset", -3, "1.0.1", "Stores strings in several keys at once.")
+        table.add(define(CommandGroup.STRING, "mset", -3, "1.0.1", "Stores strings in several keys at once.")
                 .arguments("key_value(key value)...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:all_succeeded")
@@ -163,8 +148,7 @@ public final class StringCommands {
                 .keys(new KeySpec.Range(1, -1, 2, KeyUse.OVERWRITES))
                 .largeValues(index -> index % 2 == 0)
                 .runs(StringCommands::mSet));
-        table.add(CommandGroup.STRING
-                .command("msetnx", -3, "1.0.1", "Stores strings in several keys, unless any of them exists.")
+        table.add(define(CommandGroup.STRING, "msetnx", -3, "1.0.1", "Stores strings in several keys, unless any of them exists.")
                 .arguments("key_value(key value)...")
                 .complexity("O(N)")
                 .hints("request_policy:multi_shard", "response_policy:agg_min")

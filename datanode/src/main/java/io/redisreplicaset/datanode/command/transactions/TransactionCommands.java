@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.command.transactions;
+import static io.redisreplicaset.datanode.command.CommandBuilder.define;
 
 import static io.redisreplicaset.datanode.command.CommandFlag.ALLOW_BUSY;
 import static io.redisreplicaset.datanode.command.CommandFlag.EXECUTES;
@@ -28,29 +29,24 @@ public final class TransactionCommands {
     private TransactionCommands() {}
 
     public static void register(CommandTable table) {
-        table.add(CommandGroup.TRANSACTIONS
-                .command("multi", 1, "1.2.0", "Begins a transaction.")
+        table.add(define(CommandGroup.TRANSACTIONS, "multi", 1, "1.2.0", "Begins a transaction.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
                 .runs(TransactionCommands::multi));
-        table.add(CommandGroup.TRANSACTIONS
-                .command("exec", 1, "1.2.0", "Runs the queued commands.")
+        table.add(define(CommandGroup.TRANSACTIONS, "exec", 1, "1.2.0", "Runs the queued commands.")
                 .flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG, TRANSACTION, EXECUTES, FRAMES_HISTORY)
                 .runs(TransactionCommands::exec));
-        table.add(CommandGroup.TRANSACTIONS
-                .command("discard", 1, "2.0.0", "Cancels the transaction and drops its queued commands.")
+        table.add(define(CommandGroup.TRANSACTIONS, "discard", 1, "2.0.0", "Cancels the transaction and drops its queued commands.")
                 .complexity("O(N)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION, FRAMES_HISTORY)
                 .runs(TransactionCommands::discard));
-        table.add(CommandGroup.TRANSACTIONS
-                .command("watch", -2, "2.2.0", "Makes the next transaction fail if any of the keys changes.")
+        table.add(define(CommandGroup.TRANSACTIONS, "watch", -2, "2.2.0", "Makes the next transaction fail if any of the keys changes.")
                 .arguments("key...")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY, TRANSACTION)
                 .keys(1, -1, KeyUse.INSPECTS)
                 .runs(TransactionCommands::watch));
-        table.add(CommandGroup.TRANSACTIONS
-                .command("unwatch", 1, "2.2.0", "Stops watching all keys.")
+        table.add(define(CommandGroup.TRANSACTIONS, "unwatch", 1, "2.2.0", "Stops watching all keys.")
                 .complexity("O(1)")
                 .flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY)
                 .runs(in -> {
