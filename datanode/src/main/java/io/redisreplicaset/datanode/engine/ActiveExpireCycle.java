@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.command.LatencyMonitor;
 
@@ -7,22 +8,22 @@ final class ActiveExpireCycle {
     /// The cycle interval while expired keys remain, which gives [Expiry#sweep] 1/4 of the time by default.
     private static final long EVERY_NANOS = 4_000_000;
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeStats stats; private final LatencyMonitor latency;
     private final Expiry expiry;
     private boolean hasMore;
     private long nextNanos;
 
-    ActiveExpireCycle(EngineCore core, Expiry expiry) {
-        this.core = core;
+    ActiveExpireCycle(Clock clock, NodeStats stats, LatencyMonitor latency, Expiry expiry) {
+        this.clock = clock; this.stats = stats; this.latency = latency;
         this.expiry = expiry;
     }
 
     void sweep(long nowNanos) {
-        long began = core.clock().nanos();
-        hasMore = expiry.sweep(core.clock());
-        long took = core.clock().nanos() - began;
-        core.stats().expiryNanos += took;
-        core.latency().took(LatencyMonitor.EXPIRY, took, core.clock().unixMillis());
+        long began = clock.nanos();
+        hasMore = expiry.sweep(clock);
+        long took = clock.nanos() - began;
+        stats.expiryNanos += took;
+        latency.took(LatencyMonitor.EXPIRY, took, clock.unixMillis());
         nextNanos = nowNanos + EVERY_NANOS;
     }
 

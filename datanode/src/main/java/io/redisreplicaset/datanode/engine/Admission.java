@@ -23,7 +23,7 @@ final class Admission {
             CommandGroup.HASH,
             CommandGroup.STREAM);
 
-    private final EngineCore core;
+    private final WritePath writePath;
     private final ServerState now;
     private final AccessControl access;
     private final AofBuffer journal;
@@ -35,15 +35,15 @@ final class Admission {
     private boolean hadMemory = true;
 
     /// @param evictIfNeeded evicts keys if needed, and returns whether the data set may grow
-    Admission(ServerState circumstances, EngineCore core, BooleanSupplier evictIfNeeded) {
-        this.core = core;
+    Admission(ServerState circumstances, LoadProgress loadProgress, WritePath writePath, MemoryLimits memoryLimits, AccessControl access, BooleanSupplier evictIfNeeded) {
+        this.writePath = writePath;
         this.now = circumstances;
-        this.access = core.access();
-        this.journal = core.aofBuffer();
-        this.backPressure = core.backPressure();
-        this.memoryUse = core.memoryUse();
-        this.pressure = core.pressure();
-        this.load = core.loadProgress();
+        this.access = access;
+        this.journal = writePath.aofBuffer();
+        this.backPressure = writePath.backPressure();
+        this.memoryUse = memoryLimits.use();
+        this.pressure = memoryLimits.pressure();
+        this.load = loadProgress;
         this.evictIfNeeded = evictIfNeeded;
     }
 
@@ -236,7 +236,7 @@ final class Admission {
     }
 
     private boolean awaitsReplicas(long nowNanos) {
-        return core.isNewMaster(nowNanos) && lacksGoodReplicas();
+        return writePath.mastership().isNew(nowNanos) && lacksGoodReplicas();
     }
 
     /// Checks that the replica set allows a script's write. A script cannot wait, so a write that would normally be
@@ -330,7 +330,7 @@ final class Admission {
     /// postponed until then, or a retried endless script could block the master before any replica has synced.
     /// Their replies would wait for the quorum anyway.
     private boolean awaitsFirstCommit(long nowNanos) {
-        return core.isNewMaster(nowNanos) && core.replyGate().hasCommittedNothing();
+        return writePath.mastership().isNew(nowNanos) && writePath.replyGate().hasCommittedNothing();
     }
 
     /// Whether requests that were postponed by a change of master, an RDB load, or lagging replicas or AOF writes

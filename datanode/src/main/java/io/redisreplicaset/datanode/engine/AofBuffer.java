@@ -22,7 +22,7 @@ public final class AofBuffer {
     private final Clock clock;
     private final ReplyGate replies;
     private final QueryBufferBudget queryBufferBudget;
-    private final Consumer<Boolean> diskOutranksMemory;
+    private final Runnable allowOverwritingFiles;
     private AppendOnlyControl file = AppendOnlyControl.NONE;
 
     // The writes of the current request.
@@ -50,11 +50,11 @@ public final class AofBuffer {
     private String writeError = "";
 
     AofBuffer(
-            Clock clock, ReplyGate replies, QueryBufferBudget queryBufferBudget, Consumer<Boolean> diskOutranksMemory) {
+            Clock clock, ReplyGate replies, QueryBufferBudget queryBufferBudget, Runnable allowOverwritingFiles) {
         this.clock = clock;
         this.replies = replies;
         this.queryBufferBudget = queryBufferBudget;
-        this.diskOutranksMemory = diskOutranksMemory;
+        this.allowOverwritingFiles = allowOverwritingFiles;
     }
 
     /// The component that writes this buffer to the AOF.
@@ -108,7 +108,7 @@ public final class AofBuffer {
             position++;
             if (isOfClient) {
                 // Memory now has a client's write that the disk lacks, so the AOF on disk must no longer be preferred.
-                diskOutranksMemory.accept(false);
+                allowOverwritingFiles.run();
             }
             if (isOfClient && (holdsReplies || isCongested())) {
                 replies.awaitJournal(position);

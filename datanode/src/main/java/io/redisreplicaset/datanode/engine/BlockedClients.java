@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.redisreplicaset.datanode.command.BlockReason;
 import io.redisreplicaset.datanode.command.BlockingKeys;
@@ -16,7 +18,7 @@ import java.util.function.Consumer;
 final class BlockedClients {
     private static final String FORCED = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
 
-    private final EngineCore core;
+    private final NodeStats stats; private final Keyspace keyspace; private final WritePath writePath; private final ClientState clientState;
     private final Dispatcher dispatcher;
     private final BlockingKeys waits;
     private final ParkedClients parked;
@@ -29,13 +31,13 @@ final class BlockedClients {
 
     private boolean isServing;
 
-    BlockedClients(EngineCore core, Dispatcher dispatcher, ParkedClients parked, UnblockedClients unblocked) {
+    BlockedClients(NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryLimits memoryLimits, ClientState clientState, Dispatcher dispatcher, ParkedClients parked, UnblockedClients unblocked) {
         this.parked = parked;
         this.unblocked = unblocked;
-        this.core = core;
+        this.stats = stats; this.keyspace = keyspace; this.writePath = writePath; this.clientState = clientState;
         this.dispatcher = dispatcher;
-        this.waits = core.watches().waits();
-        this.reply = core.newReplies(1024);
+        this.waits = clientState.watches().waits();
+        this.reply = memoryLimits.newReplies(1024);
     }
 
     private static BlockReason.ForKeys wait(Client client) {
@@ -89,7 +91,7 @@ final class BlockedClients {
     }
 
     private boolean keyExists(BlockingKeys.DatabaseKey place) {
-        return core.keyspace().database(place.database()).find(place.key().bytes()) != null;
+        return keyspace.database(place.database()).find(place.key().bytes()) != null;
     }
 
     @SuppressWarnings("ReferenceEquality") // the same BlockReason instance means that the client is still blocked
@@ -128,11 +130,11 @@ final class BlockedClients {
     private void end(Client client, boolean revealsData) {
         client.stopped();
         client.interacted(dispatcher.nowMillis());
-        core.stats().netOutputBytes += reply.length();
-        core.replyGate().pass(client, reply, revealsData, core.stream().offset(), dispatcher.burstNanos());
+        stats.netOutputBytes += reply.length();
+        writePath.replyGate().pass(client, reply, revealsData, writePath.stream().offset(), dispatcher.burstNanos());
         reply.clear(); // do not keep a large reply on the heap
         if (client.isClosing()) {
-            core.replyGate().closeAfterReplies(client);
+            writePath.replyGate().closeAfterReplies(client);
         } else if (client.isBlocked()) {
             parked.add(client); // now postponed for another reason, such as a pause
         } else {
@@ -167,25 +169,25 @@ final class BlockedClients {
     /// CLIENT UNBLOCK.
     void unblock(Client client, boolean isError) {
         if (isError) {
-            answer(client, to -> failForced(core, client, to));
+            answer(client, to -> failForced(stats, client, to));
         } else {
             answerEmpty(client);
         }
     }
 
     /// Replies with the -UNBLOCKED error of CLIENT UNBLOCK, and counts the command as failed.
-    static void failForced(EngineCore core, Client client, RespWriter reply) {
+    static void failForced(NodeStats stats, Client client, RespWriter reply) {
         CommandSpec command = client.lastCommand();
         if (command != null) {
             command.stats().failed();
         }
-        core.stats().failedWith(FORCED);
+        stats.failedWith(FORCED);
         reply.error(FORCED);
     }
 
     /// Sends `error` to all blocked clients and disconnects them, because this node no longer accepts writes.
     void disconnectAll(String error) {
-        for (Client client : List.copyOf(core.clients().all())) {
+        for (Client client : List.copyOf(clientState.clients().all())) {
             if (isBlocked(client)) {
                 client.closeAfterReply();
                 answer(client, to -> to.error(error), false);

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.ClientRegistry;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.buffer.SharedBytes;
 import io.redisreplicaset.datanode.command.BlockReason;
@@ -19,20 +21,20 @@ final class ClientEviction implements MemoryPressure.Clients {
 
     private static final long STALLED_UPLOAD_MILLIS = 5000;
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final ClientRegistry clients;
     private final MemoryUse use;
     private final Consumer<Client> remover;
 
     /// @param remover closes a client's connection, and forgets the client at once
-    ClientEviction(EngineCore core, Consumer<Client> remover) {
-        this.core = core;
-        this.use = core.memoryUse();
+    ClientEviction(Environment env, NodeStats stats, MemoryUse memoryUse, ClientRegistry clients, Consumer<Client> remover) {
+        this.env = env; this.stats = stats; this.clients = clients;
+        this.use = memoryUse;
         this.remover = remover;
     }
 
     /// Evicts clients if the limit is exceeded. Call after flushing output, so that only unsent bytes count.
     void keepWithinLimit() {
-        BytesOrPercent configured = core.settings().get(Directives.MAX_MEMORY_CLIENTS);
+        BytesOrPercent configured = env.settings().get(Directives.MAX_MEMORY_CLIENTS);
         if (configured.isNone()) {
             return;
         }
@@ -47,7 +49,7 @@ final class ClientEviction implements MemoryPressure.Clients {
     }
 
     private void evict(long max) {
-        List<Client> largestFirst = core.clients().all().stream()
+        List<Client> largestFirst = clients.all().stream()
                 .filter(ClientEviction::isEvictable)
                 .sorted(Comparator.comparingLong(Client::countedBytes).reversed())
                 .toList();
@@ -55,10 +57,10 @@ final class ClientEviction implements MemoryPressure.Clients {
             if (use.clientBytes() <= max) {
                 return;
             }
-            core.log()
+            env.log()
                     .notice("Evicting client: "
-                            + ClientLine.of(client, core.clock().unixMillis()));
-            core.stats().evictedClients++;
+                            + ClientLine.of(client, env.clock().unixMillis()));
+            stats.evictedClients++;
             remover.accept(client);
         }
     }
@@ -76,7 +78,7 @@ final class ClientEviction implements MemoryPressure.Clients {
 
     private boolean closeLargest(long wantedBytes, Predicate<Client> isLarge) {
         use.recountClients();
-        List<Client> largestFirst = core.clients().all().stream()
+        List<Client> largestFirst = clients.all().stream()
                 .filter(client -> client.isOrdinary() && !client.isRunning() && isLarge.test(client))
                 .sorted(Comparator.comparing(Client::isNoEvict).thenComparingLong(client -> -bytesOf(client)))
                 .toList();
@@ -84,11 +86,11 @@ final class ClientEviction implements MemoryPressure.Clients {
         for (int i = 0; i < largestFirst.size() && freed <= Math.max(0, wantedBytes); i++) {
             Client client = largestFirst.get(i);
             freed += bytesOf(client);
-            core.log()
+            env.log()
                     .warning("Closing client id=" + client.id() + " addr="
                             + client.connection().remoteAddress() + ": memory is short, and its buffers take "
                             + bytesOf(client) + " bytes. Fix that client, or raise " + MemoryBudget.LIMIT_NAME);
-            core.stats().evictedClients++;
+            stats.evictedClients++;
             remover.accept(client);
             client.connection().discardInput();
         }
@@ -107,7 +109,7 @@ final class ClientEviction implements MemoryPressure.Clients {
         return client.connection().freeInputBytes() > 0
                 && client.countedBytes() >= SharedBytes.MIN_BYTES
                 && !client.isBlocked()
-                && core.clock().unixMillis() - client.lastInteractionMillis() > STALLED_UPLOAD_MILLIS;
+                && env.clock().unixMillis() - client.lastInteractionMillis() > STALLED_UPLOAD_MILLIS;
     }
 
     /// Whether the client may be evicted. Coordinator, peer and upstream connections are exempt.

@@ -29,22 +29,22 @@ final class ClientHandoff {
 
     private static final int MAX_REWRITTEN_BYTES = 1024 * 1024;
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeLog log; private final WritePath writePath; private final ClientState clientState;
     private final ServerContext node;
 
-    ClientHandoff(EngineCore core, ServerContext node) {
-        this.core = core;
+    ClientHandoff(Clock clock, NodeLog log, WritePath writePath, ClientState clientState, ServerContext node) {
+        this.clock = clock; this.log = log; this.writePath = writePath; this.clientState = clientState;
         this.node = node;
     }
 
     /// Hands off every eligible client. The engine sees each handoff as a disconnect.
     void handOffAll() {
-        Set<Long> redirectTargets = core.clients().all().stream()
+        Set<Long> redirectTargets = clientState.clients().all().stream()
                 .map(client -> Tracking.redirectOf(client.tracking()))
                 .collect(Collectors.toSet());
         Map<Client, HeldAnnouncements> held =
-                core.replyGate().transferable(core.stream().offset());
-        List<Client> leaving = core.clients().all().stream()
+                writePath.replyGate().transferable(writePath.stream().offset());
+        List<Client> leaving = clientState.clients().all().stream()
                 .filter(client -> canHandOff(client) && !redirectTargets.contains(client.id()))
                 // Skip clients whose replies still wait for a quorum: this node can no longer confirm their writes.
                 .filter(client -> client.heldBytes() == 0 || held.containsKey(client))
@@ -53,14 +53,14 @@ final class ClientHandoff {
                 .toList();
         int carried = 0;
         for (Client client : leaving) {
-            Optional<byte[]> state = SerializedSession.of(client, core, held.get(client));
+            Optional<byte[]> state = SerializedSession.of(client, writePath.stream(), writePath.mastership(), held.get(client));
             Optional<ByteBuffer> waiting = bytesOfWaitingRequest(client);
             if (state.isPresent() && waiting.isPresent() && client.connection().handOff(state.get(), waiting.get())) {
                 carried++;
             }
         }
-        core.pubSub().recent().forget();
-        core.log().notice("Clients handed off to the next master: " + carried);
+        clientState.pubSub().recent().forget();
+        log.notice("Clients handed off to the next master: " + carried);
     }
 
     private static boolean canHandOff(Client client) {
@@ -99,7 +99,7 @@ final class ClientHandoff {
     private Optional<ByteBuffer> bytesOf(Request request, long deadlineNanos) {
         long size = request.argumentBytes() + (long) request.count() * ARGUMENT_BYTES + SPARE_BYTES;
         if (size > Connection.MAX_HANDOFF_BYTES
-                || !core.clients().queryBufferBudget().hasForSmall(size)) {
+                || !clientState.clients().queryBufferBudget().hasForSmall(size)) {
             return Optional.empty();
         }
         RespWriter out = new RespWriter((int) size);
@@ -108,7 +108,7 @@ final class ClientHandoff {
         out.request(
                 shortens
                         ? RemainingTimeout.apply(
-                                request, deadlineNanos - core.clock().nanos())
+                                request, deadlineNanos - clock.nanos())
                         : request);
         return Optional.of(ByteBuffer.wrap(out.buffer(), 0, out.length()));
     }
@@ -119,9 +119,9 @@ final class ClientHandoff {
     /// @param state the serialized session from a trusted member; empty for a client that has not been served yet
     void receive(Client client, byte[] state) {
         try {
-            SerializedSession.restore(node, client, state, core);
+            SerializedSession.restore(node, client, state, writePath.mastership());
         } catch (ErrorReply refused) {
-            core.log().verbose("Client id=" + client.id() + " can't be restored after handoff: " + refused.text());
+            log.verbose("Client id=" + client.id() + " can't be restored after handoff: " + refused.text());
             client.closeAfterReply();
             RespWriter finalReply = new RespWriter(256);
             finalReply.error(

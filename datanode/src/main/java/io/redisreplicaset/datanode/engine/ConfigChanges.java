@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.value.EncodingLimits;
+import io.redisreplicaset.datanode.keyspace.EvictionPolicy;
 
 import io.redisreplicaset.datanode.command.ConfigControl;
 import io.redisreplicaset.datanode.command.ErrorReply;
@@ -44,7 +46,7 @@ public final class ConfigChanges implements ConfigControl {
     /// they drop. Applying them never fails.
     private static final Set<Directive<?>> IRREVOCABLE = Set.of(Directives.REQUIRE_PASS, Directives.SLOWLOG_MAX_LENGTH);
 
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientState clientState;
     private final Optional<ConfigFile> file;
     private final Map<Directive<?>, Reaction> reactions = new HashMap<>();
     private final Set<Directive<?>> reactToOldValue = new HashSet<>();
@@ -56,24 +58,24 @@ public final class ConfigChanges implements ConfigControl {
     ///
     /// @throws ConfigException a setting cannot be applied
     public ConfigChanges(EngineCore core, Optional<ConfigFile> file) throws ConfigException {
-        this.core = core;
+        this.env = core.env(); this.dataset = core.dataset(); this.writePath = core.writePath(); this.memoryUse = core.memoryLimits().use(); this.clientState = core.clientState();
         this.file = file;
         applyAndWatch(
-                () -> core.events().configure(core.settings().get(Directives.NOTIFY_EVENTS)), Directives.NOTIFY_EVENTS);
-        applyAndWatch(core.access()::applyRequirePass, Directives.REQUIRE_PASS);
+                () -> clientState.events().configure(env.settings().get(Directives.NOTIFY_EVENTS)), Directives.NOTIFY_EVENTS);
+        applyAndWatch(clientState.access()::applyRequirePass, Directives.REQUIRE_PASS);
         applyAndWatch(this::resizeBacklog, Directives.REPL_BACKLOG_BYTES);
         applyAndWatch(this::requireValueLimitFits, Directives.PROTO_MAX_BULK_BYTES);
-        applyAndWatch(core.memoryUse()::configure, Directives.MAX_MEMORY);
+        applyAndWatch(memoryUse::configure, Directives.MAX_MEMORY);
         applyAndWatch(this::requireNoReplicaEviction, Directives.REPLICA_IGNORE_MAX_MEMORY);
-        applyAndWatch(core::configureInvalidations, Directives.TRACKED_KEYS);
-        applyAndWatch(core::configureLatency, Directives.LATENCY_THRESHOLD_MILLIS);
+        applyAndWatch(() -> clientState.invalidations().maxKeys(env.settings().whole(Directives.TRACKED_KEYS)), Directives.TRACKED_KEYS);
+        applyAndWatch(() -> core.diagnostics().latency().configure(env.settings().whole(Directives.LATENCY_THRESHOLD_MILLIS)), Directives.LATENCY_THRESHOLD_MILLIS);
         applyAndWatch(
-                core::configureAccessClock,
+                this::configureAccessClock,
                 Directives.MAX_MEMORY_POLICY,
                 Directives.LFU_LOG_FACTOR,
                 Directives.LFU_DECAY_MINUTES);
         applyAndWatch(
-                core::configureEncodings,
+                this::configureEncodings,
                 Directives.HASH_MAX_LISTPACK_ENTRIES,
                 Directives.HASH_MAX_LISTPACK_VALUE,
                 Directives.SET_MAX_INTSET_ENTRIES,
@@ -83,10 +85,10 @@ public final class ConfigChanges implements ConfigControl {
                 Directives.STREAM_NODE_MAX_BYTES,
                 Directives.STREAM_NODE_MAX_ENTRIES);
         applyAndWatch(
-                () -> core.slowLog().trim(core.settings().whole(Directives.SLOWLOG_MAX_LENGTH)),
+                () -> core.diagnostics().slowLog().trim(env.settings().whole(Directives.SLOWLOG_MAX_LENGTH)),
                 Directives.SLOWLOG_MAX_LENGTH);
         applyAndWatch(
-                () -> core.replyGate().timeoutMillis(core.settings().whole(Directives.REPLICASET_QUORUM_MILLIS)),
+                () -> writePath.replyGate().timeoutMillis(env.settings().whole(Directives.REPLICASET_QUORUM_MILLIS)),
                 Directives.REPLICASET_QUORUM_MILLIS);
     }
 
@@ -115,10 +117,10 @@ public final class ConfigChanges implements ConfigControl {
 
     /// Enables the CONFIG SET limits of a replica set member, relative to the current settings: see [MemberSettings].
     public void belongsToSet() {
-        member = new MemberSettings(core.settings());
-        core.memoryUse().configuredMaxMemory(member.maxMemory());
+        member = new MemberSettings(env.settings());
+        memoryUse.configuredMaxMemory(member.maxMemory());
         onChange(Directives.REPLICA_READ_ONLY, () -> {
-            if (!core.settings().isOn(Directives.REPLICA_READ_ONLY)) {
+            if (!env.settings().isOn(Directives.REPLICA_READ_ONLY)) {
                 throw new ConfigException(
                         "this node is a member of a set, whose replicas must hold the same data as the master");
             }
@@ -126,8 +128,8 @@ public final class ConfigChanges implements ConfigControl {
     }
 
     private void requireNoReplicaEviction() throws ConfigException {
-        boolean isMember = !core.settings().get(Directives.REPLICASET_ID).isEmpty();
-        if (isMember && !core.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)) {
+        boolean isMember = !env.settings().get(Directives.REPLICASET_ID).isEmpty();
+        if (isMember && !env.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)) {
             throw new ConfigException(
                     "replica-ignore-maxmemory must be yes in a set, whose replicas must hold the same" + " data as the master");
         }
@@ -135,8 +137,8 @@ public final class ConfigChanges implements ConfigControl {
 
     private void requireValueLimitFits() throws ConfigException {
         requireFits(
-                core.settings().whole(Directives.PROTO_MAX_BULK_BYTES),
-                core.memoryUse().bufferLimits().valueBytes());
+                env.settings().whole(Directives.PROTO_MAX_BULK_BYTES),
+                memoryUse.bufferLimits().valueBytes());
     }
 
     private static void requireFits(long wanted, long max) throws ConfigException {
@@ -148,10 +150,35 @@ public final class ConfigChanges implements ConfigControl {
     /// Resizes the backlog, and stores the effective size (at least one block) for CONFIG GET.
     private void resizeBacklog() throws ConfigException {
         requireFits(
-                core.settings().whole(Directives.REPL_BACKLOG_BYTES),
-                core.memoryUse().bufferLimits().outputBytes());
-        core.stream().capacity(core.settings().whole(Directives.REPL_BACKLOG_BYTES));
-        core.settings().set(Directives.REPL_BACKLOG_BYTES, core.stream().capacityBytes());
+                env.settings().whole(Directives.REPL_BACKLOG_BYTES),
+                memoryUse.bufferLimits().outputBytes());
+        writePath.stream().capacity(env.settings().whole(Directives.REPL_BACKLOG_BYTES));
+        env.settings().set(Directives.REPL_BACKLOG_BYTES, writePath.stream().capacityBytes());
+    }
+
+    /// Selects LRU or LFU access tracking to match the eviction policy.
+    private void configureAccessClock() {
+        dataset.keyspace().access()
+                .configure(
+                        EvictionPolicy.of(env.settings().get(Directives.MAX_MEMORY_POLICY))
+                                .isLfu(),
+                        env.settings().whole(Directives.LFU_LOG_FACTOR),
+                        env.settings().whole(Directives.LFU_DECAY_MINUTES));
+    }
+
+    /// Applies the encoding limits. Existing values are converted on their next write.
+    private void configureEncodings() {
+        EncodingLimits limits = dataset.keyspace().values().limits();
+        limits.hashes(
+                env.settings().whole(Directives.HASH_MAX_LISTPACK_ENTRIES),
+                env.settings().whole(Directives.HASH_MAX_LISTPACK_VALUE));
+        limits.sets(env.settings().whole(Directives.SET_MAX_INTSET_ENTRIES));
+        limits.sortedSets(
+                env.settings().whole(Directives.ZSET_MAX_LISTPACK_ENTRIES),
+                env.settings().whole(Directives.ZSET_MAX_LISTPACK_VALUE));
+        limits.lists(env.settings().whole(Directives.LIST_MAX_LISTPACK_SIZE));
+        limits.streams(
+                env.settings().whole(Directives.STREAM_NODE_MAX_ENTRIES), env.settings().whole(Directives.STREAM_NODE_MAX_BYTES));
     }
 
     @Override
@@ -160,7 +187,7 @@ public final class ConfigChanges implements ConfigControl {
         if (member != null) {
             for (Settings.Change change : changes) {
                 try {
-                    member.check(change, core.memoryUse().budget().defaultDataBytes());
+                    member.check(change, memoryUse.budget().defaultDataBytes());
                 } catch (ConfigException refused) {
                     throw failed(change.directive().name(), String.valueOf(refused.getMessage()));
                 }
@@ -175,7 +202,7 @@ public final class ConfigChanges implements ConfigControl {
         apply(changes);
         if (member != null) {
             changes.forEach(member::configure);
-            core.memoryUse().configuredMaxMemory(member.maxMemory());
+            memoryUse.configuredMaxMemory(member.maxMemory());
         }
     }
 
@@ -186,7 +213,7 @@ public final class ConfigChanges implements ConfigControl {
             String name = namesAndValues.get(i);
             Directive<?> directive = find(name);
             if (FIXED_WHILE_LOADING.contains(directive.name())
-                    && (core.isLoading() || core.loadProgress().isUnderWay())) {
+                    && (dataset.state().isLoading() || dataset.loadProgress().isUnderWay())) {
                 throw ErrorReply.loading();
             }
             if (!seen.add(directive)) {
@@ -204,7 +231,7 @@ public final class ConfigChanges implements ConfigControl {
 
     private void apply(List<Settings.Change> changes) {
         List<Settings.Change> undo = new ArrayList<>();
-        changes.forEach(change -> undo.add(core.settings().apply(change)));
+        changes.forEach(change -> undo.add(env.settings().apply(change)));
         react(changes, undo);
     }
 
@@ -221,7 +248,7 @@ public final class ConfigChanges implements ConfigControl {
             case LIVE -> true;
             case START -> throw new ConfigException("can't set immutable config");
             case PROTECTED ->
-                switch (core.settings().get(Directives.ENABLE_PROTECTED_CONFIGS)) {
+                switch (env.settings().get(Directives.ENABLE_PROTECTED_CONFIGS)) {
                     case "yes" -> true;
                     case "local" -> isLocal;
                     default -> false;
@@ -236,9 +263,9 @@ public final class ConfigChanges implements ConfigControl {
         }
         if (directive.equals(Directives.OUTPUT_LIMITS)) {
             // Client classes that are not named keep their current limits.
-            return core.settings().check(directive, List.of(core.settings().render(directive) + " " + value));
+            return env.settings().check(directive, List.of(env.settings().render(directive) + " " + value));
         }
-        return core.settings().check(directive, List.of(value));
+        return env.settings().check(directive, List.of(value));
     }
 
     private void react(List<Settings.Change> changes, List<Settings.Change> undo) {
@@ -253,7 +280,7 @@ public final class ConfigChanges implements ConfigControl {
             try {
                 reaction.changed();
             } catch (ConfigException refused) {
-                undo.forEach(core.settings()::apply);
+                undo.forEach(env.settings()::apply);
                 rollBack(begun);
                 throw failed(change.directive().name(), String.valueOf(refused.getMessage()));
             }
@@ -269,7 +296,7 @@ public final class ConfigChanges implements ConfigControl {
                 try {
                     reaction.changed();
                 } catch (ConfigException refused) {
-                    core.log()
+                    env.log()
                             .warning("CONFIG SET can't roll back '"
                                     + change.directive().name() + "': " + refused.getMessage());
                 }
@@ -299,11 +326,11 @@ public final class ConfigChanges implements ConfigControl {
     private void rewrite(Rewriter rewriter) {
         ConfigFile target = file.orElseThrow(() -> new ErrorReply("ERR The server is running without a config file"));
         try {
-            List<String> lines = rewriter.rewrite(target.read(), core.settings());
-            target.write(ConfigRewriter.withUsers(lines, core.access().linesForConfig()));
-            core.log().notice("CONFIG REWRITE executed with success.");
+            List<String> lines = rewriter.rewrite(target.read(), env.settings());
+            target.write(ConfigRewriter.withUsers(lines, clientState.access().linesForConfig()));
+            env.log().notice("CONFIG REWRITE executed with success.");
         } catch (IOException | ConfigException failed) {
-            core.log().warning("CONFIG REWRITE failed: " + PlainReason.of(failed));
+            env.log().warning("CONFIG REWRITE failed: " + PlainReason.of(failed));
             throw new ErrorReply("ERR Rewriting config file: " + PlainReason.of(failed));
         }
     }

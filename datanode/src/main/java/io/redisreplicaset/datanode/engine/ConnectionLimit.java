@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection;
@@ -31,19 +33,19 @@ public final class ConnectionLimit {
     /// This many unauthenticated connections are always allowed, and further ones must leave this many slots free.
     private static final int LOGIN_SLOTS = 32;
 
-    private final EngineCore core;
+    private final Settings settings; private final Clock clock; private final NodeStats stats; private final ClientState clientState;
     private final boolean isMember;
 
     /// Connections over `maxclients` that have not authenticated as internal, oldest first.
     private final Set<Client> overLimitClients = new LinkedHashSet<>();
 
-    ConnectionLimit(EngineCore core, boolean isMember) {
-        this.core = core;
+    ConnectionLimit(Settings settings, Clock clock, NodeStats stats, ClientState clientState, boolean isMember) {
+        this.settings = settings; this.clock = clock; this.stats = stats; this.clientState = clientState;
         this.isMember = isMember;
     }
 
     private boolean isReached() {
-        return core.clients().size() >= core.settings().whole(Directives.MAX_CLIENTS);
+        return clientState.clients().size() >= settings.whole(Directives.MAX_CLIENTS);
     }
 
     /// Frees a slot for a new connection if needed.
@@ -60,18 +62,18 @@ public final class ConnectionLimit {
     /// Near `maxclients`, closes the older half of the unauthenticated connections. Closing many at once keeps a
     /// connection flood from triggering a scan of all clients on every accept.
     private void closeAnonymousIfCrowded() {
-        long crowd = core.settings().whole(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
-        if (core.clients().size() < crowd || !core.access().needsLogin()) {
+        long crowd = settings.whole(Directives.MAX_CLIENTS) - LOGIN_SLOTS;
+        if (clientState.clients().size() < crowd || !clientState.access().needsLogin()) {
             return;
         }
-        List<Client> anonymous = core.clients().all().stream()
+        List<Client> anonymous = clientState.clients().all().stream()
                 .filter(client -> !client.isAuthenticated() && client.kind() == Client.Kind.NORMAL)
                 .filter(client -> !overLimitClients.contains(client))
                 .toList();
         if (anonymous.size() > LOGIN_SLOTS) {
             for (Client client : anonymous.subList(0, anonymous.size() / 2)) {
                 if (!client.isClosing()) {
-                    core.stats().connectionsRejected++;
+                    stats.connectionsRejected++;
                 }
                 client.connection().close();
             }
@@ -81,9 +83,9 @@ public final class ConnectionLimit {
     /// Whether all slots reserved above `maxclients` are in use. The client count alone cannot show this, because
     /// ordinary clients stay connected when `maxclients` is lowered.
     private boolean areReservedSlotsFull() {
-        long all = core.settings().whole(Directives.MAX_CLIENTS) + RESERVED_SLOTS;
-        return core.clients().size() >= all
-                && core.clients().all().stream()
+        long all = settings.whole(Directives.MAX_CLIENTS) + RESERVED_SLOTS;
+        return clientState.clients().size() >= all
+                && clientState.clients().all().stream()
                                 .filter(client -> client.isControl() || overLimitClients.contains(client))
                                 .count()
                         >= RESERVED_SLOTS;
@@ -121,14 +123,14 @@ public final class ConnectionLimit {
         }
         boolean isRefused = request.count() > 0 && !request.is(0, "auth");
         if (isRefused) {
-            core.stats().connectionsRejected++;
+            stats.connectionsRejected++;
             overLimitClients.remove(client);
         }
         return isRefused;
     }
 
     void refuse(Connection connection) {
-        core.stats().connectionsRejected++;
+        stats.connectionsRejected++;
         byte[] reply = ("-" + REFUSAL + "\r\n").getBytes(StandardCharsets.US_ASCII);
         connection.send(reply, 0, reply.length);
         connection.closeAfterFlush();
@@ -136,7 +138,7 @@ public final class ConnectionLimit {
 
     /// Rejects connections over the limit that have not authenticated as internal within one second.
     void refuseSilent() {
-        long latest = core.clock().unixMillis() - AUTH_TIMEOUT_MILLIS;
+        long latest = clock.unixMillis() - AUTH_TIMEOUT_MILLIS;
         overLimitClients.removeIf(client -> {
             boolean isRefused = !client.isControl() && client.createdMillis() < latest;
             if (isRefused) {

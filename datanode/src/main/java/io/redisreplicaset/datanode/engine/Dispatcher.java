@@ -41,7 +41,7 @@ final class Dispatcher {
     private final Monitors monitors;
     private final Clock clock;
     private final Client serverClient;
-    private final EngineCore core;
+    private final MemoryLimits memoryLimits;
     private final ScriptYield scriptYield; private final RequestProgress progress;
 
     /// The reusable invocation for commands that a script calls.
@@ -65,7 +65,7 @@ final class Dispatcher {
         /// The invocation for commands that EXEC runs.
         final Invocation nested = newInvocation();
 
-        final MutedReplies muted = new MutedReplies(core);
+        final MutedReplies muted = new MutedReplies(memoryLimits);
 
         /// Whether any request in the batch has read or written keys.
         boolean touchedData;
@@ -78,7 +78,7 @@ final class Dispatcher {
     }
 
     Dispatcher(
-            EngineCore core,
+            Clock clock, Propagation propagation, MemoryLimits memoryLimits,
             ServerContext node,
             Expiry expiry,
             Admission admission,
@@ -90,13 +90,13 @@ final class Dispatcher {
         this.failures = new CommandFailures(node);
         this.expiry = expiry;
         this.admission = admission;
-        this.propagation = core.propagation();
-        this.outputRoom = core.outputBudget();
+        this.propagation = propagation;
+        this.outputRoom = memoryLimits.outputBudget();
         this.pause = pause;
         this.monitors = monitors;
-        this.clock = core.clock();
+        this.clock = clock;
         this.serverClient = serverClient;
-        this.core = core;
+        this.memoryLimits = memoryLimits;
         this.scriptYield = new ScriptYield(node.replication(), propagation, this::inSeparateBurst); this.progress = scriptYield.progress(); this.burst = new Burst();
         this.scripted = newInvocation();
         scripted.servesScripts();
@@ -248,7 +248,7 @@ final class Dispatcher {
                 && mayWait(client, spec)
                 && !client.isRetrying()
                 && !client.isControl()
-                && core.writeThrottle().holds(request)) {
+                && memoryLimits.writeThrottle().holds(request)) {
             return BlockReason.Until.MEMORY_IS_FREE;
         }
         return !scriptYield.isPossible() && runsScript(client, flags) ? BlockReason.Until.END_OF_TURN : null;
@@ -380,7 +380,7 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
     /// Reserves memory for the request's arguments, which is all that most commands add to the data set.
     private boolean hasMemoryFor(Request request) {
         if (request.hasOffHeap()) {
-            return core.pressure().isWithinCeiling(request.argumentBytes())
+            return memoryLimits.pressure().isWithinCeiling(request.argumentBytes())
                     && node.keyspace().prepare(request.heapBytes(), request.count());
         }
         int last = request.count() - 1;

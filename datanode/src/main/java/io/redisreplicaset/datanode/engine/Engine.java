@@ -34,7 +34,7 @@ public final class Engine {
     /// Replies to a pipeline are flushed at this size, so that large values do not accumulate.
     private static final int MAX_GATHERED_BYTES = 1024 * 1024;
 
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientState clientState;
     private final EnginePorts ports;
     private final ActiveExpireCycle sweeps;
     private final Eviction eviction;
@@ -65,48 +65,48 @@ public final class Engine {
 
     /// @param serverClient a placeholder client that represents the server itself
     public Engine(EngineCore core, CommandTable commands, EnginePorts ports, Client serverClient) {
-        this.core = core;
+        this.env = core.env(); this.diagnostics = core.diagnostics(); this.writePath = core.writePath(); this.memoryLimits = core.memoryLimits(); this.clientState = core.clientState();
         this.replies = newReplies();
         this.ports = ports;
-        this.reclaimer = new MemoryReclaimer(core);
-        this.prefetch = new PipelinePrefetcher(core.keyspace(), commands);
-        this.iterationTimer = new EventLoopTimer(core.clock(), core.stats());
-        this.limit = new ConnectionLimit(core, ports.membership().isMember());
-        this.monitors = new Monitors(core.clients());
+        this.reclaimer = new MemoryReclaimer(env.clock(), diagnostics.stats(), core.dataset().keyspace(), memoryLimits.use());
+        this.prefetch = new PipelinePrefetcher(core.dataset().keyspace(), commands);
+        this.iterationTimer = new EventLoopTimer(env.clock(), diagnostics.stats());
+        this.limit = new ConnectionLimit(env.settings(), env.clock(), diagnostics.stats(), clientState, ports.membership().isMember());
+        this.monitors = new Monitors(clientState.clients());
         // While writes are paused the offset must not advance, so expiry and eviction stop too.
         BooleanSupplier deletionsSuspended = () -> !ports.replication().producesStream()
-                || core.aofBuffer().isReplaying()
-                || pause.isPaused(core.clock().unixMillis())
-                || ports.state().gate().isClosed(core.clock().nanos());
+                || writePath.aofBuffer().isReplaying()
+                || pause.isPaused(env.clock().unixMillis())
+                || ports.state().gate().isClosed(env.clock().nanos());
         BooleanSupplier sweepsAsReplica = () -> ports.replication().isReplica()
-                && !core.aofBuffer().isReplaying()
-                && !pause.isPaused(core.clock().unixMillis());
+                && !writePath.aofBuffer().isReplaying()
+                && !pause.isPaused(env.clock().unixMillis());
 
-        core.runtimeState().streamIsHeldWhile(deletionsSuspended);
-        Expiry expiry = new Expiry(core, deletionsSuspended, sweepsAsReplica);
-        this.sweeps = new ActiveExpireCycle(core, expiry);
-        this.eviction = new Eviction(core, deletionsSuspended, ports, pause);
-        this.clientEviction = new ClientEviction(core, this::remove);
-        core.pressure()
+        core.dataset().runtimeState().streamIsHeldWhile(deletionsSuspended);
+        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState); Expiry expiry = new Expiry(env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits.use(), clientState.events(), deletions, deletionsSuspended, sweepsAsReplica);
+        this.sweeps = new ActiveExpireCycle(env.clock(), diagnostics.stats(), diagnostics.latency(), expiry);
+        this.eviction = new Eviction(env, diagnostics, dataset, writePath, memoryLimits, deletions, deletionsSuspended, ports, pause);
+        this.clientEviction = new ClientEviction(env, diagnostics.stats(), memoryLimits.use(), clientState.clients(), this::remove);
+        memoryLimits.pressure()
                 .connect(
                         clientEviction,
-                        () -> appliesUpstream || core.loadProgress().isUnderWay());
-        Admission admission = new Admission(ports.state(), core, eviction::evictIfNeeded);
+                        () -> appliesUpstream || core.dataset().loadProgress().isUnderWay());
+        Admission admission = new Admission(ports.state(), core.dataset().loadProgress(), writePath, memoryLimits, clientState.access(), eviction::evictIfNeeded);
         this.node = new EngineNode(core, commands, ports, this::control, this::scripts);
-        this.dispatcher = new Dispatcher(core, node, expiry, admission, pause, monitors, serverClient);
-        this.scriptYield = dispatcher.scriptYield(); this.parked = new ParkedClients(core, ports, pause, admission, new ServiceOfParked(), unblocked);
-        this.blocked = new BlockedClients(core, dispatcher, parked, unblocked);
-        this.clientHandoff = new ClientHandoff(core, node);
-        this.isolated = new IsolatedClients(core, ports.state(), blocked);
+        this.dispatcher = new Dispatcher(env.clock(), writePath.propagation(), memoryLimits, node, expiry, admission, pause, monitors, serverClient);
+        this.scriptYield = dispatcher.scriptYield(); this.parked = new ParkedClients(env.clock(), diagnostics.stats(), writePath.replyGate(), memoryLimits, ports, pause, admission, new ServiceOfParked(), unblocked);
+        this.blocked = new BlockedClients(diagnostics.stats(), core.dataset().keyspace(), writePath, memoryLimits, clientState, dispatcher, parked, unblocked);
+        this.clientHandoff = new ClientHandoff(env.clock(), env.log(), writePath, clientState, node);
+        this.isolated = new IsolatedClients(writePath.replyGate(), clientState.clients(), ports.state(), blocked);
         ScriptMember member = ports.state().gate().scriptMember().orElse(null);
-        ScriptWatch watch = new ScriptWatch(core, scriptYield, ports.process(), member, this::yieldFromScript);
-        this.scripts = new Scripts(core, admission, dispatcher, ports.process(), watch);
+        ScriptWatch watch = new ScriptWatch(env, diagnostics.stats(), diagnostics.busy(), scriptYield, ports.process(), member, this::yieldFromScript);
+        this.scripts = new Scripts(env, diagnostics, core.dataset().functions(), writePath.propagation(), memoryLimits, clientState, admission, dispatcher, ports.process(), watch);
         this.info = new InfoReport(
-                core,
+                env, diagnostics, core.dataset().keyspace(), writePath, memoryLimits.use(), clientState,
                 commands,
                 Stream.concat(ports.info().stream(), Stream.of(scripts, expiry)).toList());
-        this.control = new EngineControl(core, ports.process(), dispatcher, pause, parked, blocked, expiry, info);
-        this.nextTickNanos = core.clock().nanos();
+        this.control = new EngineControl(env, core.dataset(), writePath.aofBuffer(), memoryLimits.use(), ports.process(), dispatcher, pause, parked, blocked, expiry, info);
+        this.nextTickNanos = env.clock().nanos();
     }
 
     private ScriptControl scripts() {
@@ -114,7 +114,7 @@ public final class Engine {
     }
 
     private RespWriter newReplies() {
-        RespWriter writer = core.newReplies(16 * 1024);
+        RespWriter writer = memoryLimits.newReplies(16 * 1024);
         writer.shareLargeValues();
         return writer;
     }
@@ -140,8 +140,8 @@ public final class Engine {
     /// Keeps heartbeats, replication and coordinator requests going during a long script, by running the part of
     /// [#endOfIteration] that does not touch the keyspace.
     private void serveSetDuringScript() {
-        long now = core.clock().nanos();
-        core.busy().markResponsive(now);
+        long now = env.clock().nanos();
+        diagnostics.busy().markResponsive(now);
         for (EventLoopTask part : ports.tasks()) {
             part.duringScript(now);
         }
@@ -151,40 +151,40 @@ public final class Engine {
 
     private void beginWork(boolean appliesStream) {
         if (iterationTimer.begin()) {
-            core.busy().begin(iterationTimer.beganNanos());
+            diagnostics.busy().begin(iterationTimer.beganNanos());
         }
-        core.busy().appliesStream(appliesStream);
+        diagnostics.busy().appliesStream(appliesStream);
     }
 
     /// Registers an accepted connection.
     ///
     /// @return the new client, or null if `maxclients` is reached: the connection then gets an error and is closed
     public @Nullable Client connected(Connection connection) {
-        core.stats().connectionsReceived++;
+        diagnostics.stats().connectionsReceived++;
         if (!limit.tryFreeSlot()) {
             limit.refuse(connection);
             return null;
         }
         Client client =
-                new Client(core.clients().newId(), connection, core.clock().unixMillis());
-        core.access().assignDefaultUser(client);
-        client.deliversThrough(core.replyGate()::deliver, dispatcher.failures()::closeForOutputLimit);
-        client.announcesThrough(core.replyGate()::announce);
+                new Client(clientState.clients().newId(), connection, env.clock().unixMillis());
+        clientState.access().assignDefaultUser(client);
+        client.deliversThrough(writePath.replyGate()::deliver, dispatcher.failures()::closeForOutputLimit);
+        client.announcesThrough(writePath.replyGate()::announce);
         limit.connecting(client);
-        core.clients().add(client);
+        clientState.clients().add(client);
         ports.tasks().forEach(part -> part.onClientConnected(client));
         return client;
     }
 
     /// Releases a client's state after either side closed its connection.
     public void disconnected(Client client) {
-        core.clients().remove(client);
-        core.memoryUse().recount(client, true);
+        clientState.clients().remove(client);
+        memoryLimits.use().recount(client, true);
         limit.onDisconnect(client);
         node.pubSubOf(client).unsubscribeAll(client);
-        core.watches().unwatchAll(client);
-        core.invalidations().stop(client);
-        core.replyGate().forget(client);
+        clientState.watches().unwatchAll(client);
+        clientState.invalidations().stop(client);
+        writePath.replyGate().forget(client);
         parked.remove(client);
         blocked.remove(client);
         unblocked.remove(client);
@@ -204,14 +204,14 @@ public final class Engine {
 
     /// Updates the client's memory accounting after a read or write changed its buffers.
     public void recount(Client client) {
-        core.memoryUse().recount(client, false);
+        memoryLimits.use().recount(client, false);
     }
 
     /// Begins a burst: a batch of requests received together from one client.
     public void beginBurst(Client client) {
         beginWork(false);
         dispatcher.beginBurst();
-        dispatcher.maxOutput(client.outputLimit(core.settings().get(Directives.OUTPUT_LIMITS))
+        dispatcher.maxOutput(client.outputLimit(env.settings().get(Directives.OUTPUT_LIMITS))
                 .hardBytes());
         replies.clear();
         replies.protocol(client.protocol());
@@ -260,9 +260,9 @@ public final class Engine {
     }
 
     private void passReplies(Client client) {
-        core.stats().netOutputBytes += replies.totalBytes();
-        core.replyGate()
-                .pass(client, replies, dispatcher.touchedData(), core.stream().offset(), dispatcher.burstNanos());
+        diagnostics.stats().netOutputBytes += replies.totalBytes();
+        writePath.replyGate()
+                .pass(client, replies, dispatcher.touchedData(), writePath.stream().offset(), dispatcher.burstNanos());
         replies.clear();
     }
 
@@ -271,12 +271,12 @@ public final class Engine {
         client.stopped();
         client.interacted(dispatcher.nowMillis());
         if (client.isReplica() && replies.length() > 0) {
-            ReplicaStrayReply.drop(core, client, replies);
+            ReplicaStrayReply.drop(env.log(), client, replies);
             return;
         }
         passReplies(client);
         stampAnnouncements();
-        core.replyGate().closeAfterReplies(client);
+        writePath.replyGate().closeAfterReplies(client);
     }
 
     private final class ServiceOfParked implements ParkedClients.Service {
@@ -302,7 +302,7 @@ public final class Engine {
 
     /// Replies to malformed input with a protocol error, and disconnects the client.
     public void protocolError(Client client, String complaint) {
-        core.log()
+        env.log()
                 .verbose("Protocol error (" + complaint + ") from client: id=" + client.id() + " addr="
                         + client.connection().remoteAddress());
         replies.error("ERR Protocol error: " + complaint);
@@ -310,11 +310,11 @@ public final class Engine {
     }
 
     public OutputBufferBudget outputRoom() {
-        return core.outputBudget();
+        return memoryLimits.outputBudget();
     }
 
     public MemoryPressure pressure() {
-        return core.pressure();
+        return memoryLimits.pressure();
     }
 
     /// Why the stream from the upstream must wait; empty if it need not.
@@ -322,13 +322,13 @@ public final class Engine {
         if (scriptYield.isActive()) {
             return SCRIPT_HOLDS_UPSTREAM;
         }
-        if (core.aofBuffer().holdsUpstream()) {
+        if (writePath.aofBuffer().holdsUpstream()) {
             return "the disk is behind with the append-only file";
         }
-        if (core.writeThrottle().holdsStream()) {
+        if (memoryLimits.writeThrottle().holdsStream()) {
             return "a snapshot needs the memory that further writes would take";
         }
-        return pause.isPausedByClient(core.clock().unixMillis()) ? "CLIENT PAUSE" : "";
+        return pause.isPausedByClient(env.clock().unixMillis()) ? "CLIENT PAUSE" : "";
     }
 
     public boolean isInScript() {
@@ -364,12 +364,12 @@ public final class Engine {
     public void endOfIteration() {
         beginWork(false);
         dispatcher.betweenIterations(true);
-        long now = core.clock().nanos();
+        long now = env.clock().nanos();
 
-        core.busy().markResponsive(now);
+        diagnostics.busy().markResponsive(now);
         stampAnnouncements();
         if (now - nextTickNanos >= 0) {
-            nextTickNanos = now + 1_000_000_000L / core.settings().whole(Directives.HZ);
+            nextTickNanos = now + 1_000_000_000L / env.settings().whole(Directives.HZ);
             tick(now);
         } else if (sweeps.untilNextNanos(now) == 0) {
             sweeps.sweep(now);
@@ -384,11 +384,11 @@ public final class Engine {
         blocked.expire(now);
         parked.serve(now);
         unblocked.resumeAll();
-        core.invalidations().endOfIteration();
+        clientState.invalidations().endOfIteration();
         stampAnnouncements();
         appliedUpstreamInIteration = false;
-        core.replyGate().expire(now);
-        core.pressure().poll(now);
+        writePath.replyGate().expire(now);
+        memoryLimits.pressure().poll(now);
         reclaimer.endOfIteration();
         dispatcher.betweenIterations(false);
     }
@@ -397,10 +397,10 @@ public final class Engine {
     /// whose writes are not in the stream yet. Messages published locally on a replica depend on no write and do
     /// not wait.
     private void stampAnnouncements() {
-        if (core.replyGate().hasUnstamped() && !scriptYield.isActive()) {
+        if (writePath.replyGate().hasUnstamped() && !scriptYield.isActive()) {
             boolean isLocal = ports.replication().isReplica() && !appliedUpstreamInIteration;
-            core.replyGate()
-                    .stamp(isLocal ? 0 : core.stream().offset(), core.clock().nanos());
+            writePath.replyGate()
+                    .stamp(isLocal ? 0 : writePath.stream().offset(), env.clock().nanos());
         }
     }
 
@@ -408,10 +408,10 @@ public final class Engine {
     public void outputIsSent() {
         if (wantsSample) {
             wantsSample = false;
-            core.memoryUse().sample();
+            memoryLimits.use().sample();
         }
         clientEviction.keepWithinLimit();
-        core.stats().busyMillis += core.busy().end(iterationTimer.end());
+        diagnostics.stats().busyMillis += diagnostics.busy().end(iterationTimer.end());
     }
 
     private void tick(long nowNanos) {
@@ -427,11 +427,11 @@ public final class Engine {
         for (EventLoopTask part : ports.tasks()) {
             part.tick(nowNanos);
         }
-        core.clients().all().stream()
+        clientState.clients().all().stream()
                 .filter(client -> client.connection().pendingBytes() > 0 || client.heldBytes() > 0)
                 .toList()
                 .forEach(client -> client.connection().enforceOutputLimit());
-        IdleClients.close(core);
+        IdleClients.close(env, clientState.clients());
         isolated.tick(nowNanos);
         limit.refuseSilent();
     }
@@ -442,7 +442,7 @@ public final class Engine {
 
     /// Nanoseconds that the event loop may sleep if nothing arrives.
     public long maySleepNanos() {
-        long now = core.clock().nanos();
+        long now = env.clock().nanos();
         long nanos = parked.hasReadyClients() || wantsToEvict() ? 0 : Math.max(0, nextTickNanos - now);
         nanos = Math.min(nanos, reclaimer.untilNextNanos(now));
         nanos = Math.min(nanos, sweeps.untilNextNanos(now));
@@ -457,8 +457,8 @@ public final class Engine {
     /// not run. A held reply is dropped, since its outcome is unknown.
     public void dropClients(String error) {
         parked.disconnectWithError(client -> client.blockReason() instanceof BlockReason.Postponed, error);
-        core.replyGate().dropAll();
-        for (Client client : List.copyOf(core.clients().all())) {
+        writePath.replyGate().dropAll();
+        for (Client client : List.copyOf(clientState.clients().all())) {
             if (client.isOrdinary() && !client.isClosing()) {
                 client.connection().close();
             }
@@ -495,19 +495,19 @@ public final class Engine {
     }
 
     public Settings settings() {
-        return core.settings();
+        return env.settings();
     }
 
     public ClientRegistry clients() {
-        return core.clients();
+        return clientState.clients();
     }
 
     public NodeStats stats() {
-        return core.stats();
+        return diagnostics.stats();
     }
 
     public AccessControl access() {
-        return core.access();
+        return clientState.access();
     }
 
     public SnapshotControl snapshots() {

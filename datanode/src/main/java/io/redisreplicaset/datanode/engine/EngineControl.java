@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Delegates the operations behind CLIENT PAUSE, DEBUG, SHUTDOWN and similar commands to the engine's components.
 final class EngineControl implements NodeControl {
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryUse memoryUse;
     private final ProcessControl process;
     private final Dispatcher dispatcher;
     private final PauseGate pause;
@@ -20,7 +20,7 @@ final class EngineControl implements NodeControl {
     private boolean pausesTicks;
 
     EngineControl(
-            EngineCore core,
+            Environment env, Dataset dataset, AofBuffer aofBuffer, MemoryUse memoryUse,
             ProcessControl process,
             Dispatcher dispatcher,
             PauseGate pause,
@@ -28,7 +28,7 @@ final class EngineControl implements NodeControl {
             BlockedClients blocked,
             Expiry expiry,
             InfoReport info) {
-        this.core = core;
+        this.env = env; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryUse = memoryUse;
         this.process = process;
         this.dispatcher = dispatcher;
         this.pause = pause;
@@ -49,7 +49,7 @@ final class EngineControl implements NodeControl {
 
     @Override
     public void pauseClients(long endMillis, boolean onlyWrites) {
-        pause.pause(endMillis, onlyWrites, core.clock().unixMillis());
+        pause.pause(endMillis, onlyWrites, env.clock().unixMillis());
     }
 
     @Override
@@ -63,7 +63,7 @@ final class EngineControl implements NodeControl {
 
     @Override
     public long unixMicros() {
-        return core.clock().unixMicros();
+        return env.clock().unixMicros();
     }
 
     @Override
@@ -83,12 +83,12 @@ final class EngineControl implements NodeControl {
 
     @Override
     public void skipChecksums(boolean wanted) {
-        core.skipsChecksums(wanted);
+        dataset.state().skipChecksums(wanted);
     }
 
     @Override
     public boolean skipsChecksums() {
-        return core.skipsChecksums();
+        return dataset.state().skipsChecksums();
     }
 
     @Override
@@ -98,7 +98,7 @@ final class EngineControl implements NodeControl {
 
     @Override
     public MemoryUsage memory() {
-        return core.memoryUse().usage(core.keyspace(), core.aofBuffer());
+        return memoryUse.usage(dataset.keyspace(), aofBuffer);
     }
 
     @Override
@@ -123,11 +123,11 @@ final class EngineControl implements NodeControl {
 
     @Override
     public void log(String line) {
-        core.log().warning(line);
+        env.log().warning(line);
     }
 
     @Override
     public void logVerbose(String line) {
-        core.log().verbose(line);
+        env.log().verbose(line);
     }
 }

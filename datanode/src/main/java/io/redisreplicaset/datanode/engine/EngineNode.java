@@ -52,12 +52,12 @@ final class EngineNode implements ServerContext {
 
     @Override
     public Keyspace keyspace() {
-        return core.keyspace();
+        return core.dataset().keyspace();
     }
 
     @Override
     public Settings settings() {
-        return core.settings();
+        return core.env().settings();
     }
 
     @Override
@@ -67,7 +67,7 @@ final class EngineNode implements ServerContext {
 
     @Override
     public PubSub pubSub() {
-        return core.pubSub();
+        return core.clientState().pubSub();
     }
 
 @Override public CommandTable commandsOf(Client client) { return client.isOnSidePort() ? ports.sidePort().orElseThrow().commands() : commands; }
@@ -76,37 +76,37 @@ final class EngineNode implements ServerContext {
 
     @Override
     public WatchTable watches() {
-        return core.watches();
+        return core.clientState().watches();
     }
 
     @Override
     public Invalidations invalidations() {
-        return core.invalidations();
+        return core.clientState().invalidations();
     }
 
     @Override
     public KeyspaceEvents events() {
-        return core.events();
+        return core.clientState().events();
     }
 
     @Override
     public ClientRegistry clients() {
-        return core.clients();
+        return core.clientState().clients();
     }
 
     @Override
     public NodeStats stats() {
-        return core.stats();
+        return core.diagnostics().stats();
     }
 
     @Override
     public SlowLog slowLog() {
-        return core.slowLog();
+        return core.diagnostics().slowLog();
     }
 
     @Override
     public LatencyMonitor latency() {
-        return core.latency();
+        return core.diagnostics().latency();
     }
 
     @Override
@@ -116,22 +116,22 @@ final class EngineNode implements ServerContext {
 
     @Override
     public FunctionControl functions() {
-        return core.functions();
+        return core.dataset().functions();
     }
 
     @Override
     public RuntimeStateControl runtimeState() {
-        return core.runtimeState();
+        return core.dataset().runtimeState();
     }
 
     @Override
     public RuntimeChanges runtimeChanges() {
-        return core.runtimeChanges();
+        return core.diagnostics().runtimeChanges();
     }
 
     @Override
     public AccessControl access() {
-        return core.access();
+        return core.clientState().access();
     }
 
     @Override
@@ -146,7 +146,7 @@ final class EngineNode implements ServerContext {
 
     @Override
     public AppendOnlyControl appendOnly() {
-        return core.aofBuffer().file();
+        return core.writePath().aofBuffer().file();
     }
 
     @Override
@@ -171,11 +171,11 @@ final class EngineNode implements ServerContext {
 
     @Override
     public long heapBudgetBytes() {
-        return core.propagationBudgetBytes();
+        return core.memoryLimits().propagationBudget().remainingBytes();
     }
 
     @Override
     public SharedBytes.Source offHeapBuffers() {
-        return core.pressure()::allocateForClient;
+        return core.memoryLimits().pressure()::allocateForClient;
     }
 }

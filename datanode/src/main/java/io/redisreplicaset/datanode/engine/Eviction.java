@@ -38,31 +38,31 @@ final class Eviction {
     private boolean isBehind;
 
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
-    Eviction(EngineCore core, BooleanSupplier deletionsSuspended, EnginePorts ports, PauseGate pause) {
-        this.use = core.memoryUse();
-        this.throttle = core.writeThrottle();
-        this.stream = core.stream();
-        this.isLoading = core::isLoading;
-        this.keyspace = core.keyspace();
-        this.settings = core.settings();
-        this.propagation = core.propagation();
-        this.stats = core.stats();
-        this.latency = core.latency();
-        this.deletions = new ServerDeletions(core);
-        this.clock = core.clock();
-        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(core, ports, pause);
+    Eviction(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryLimits memoryLimits, ServerDeletions deletions, BooleanSupplier deletionsSuspended, EnginePorts ports, PauseGate pause) {
+        this.use = memoryLimits.use();
+        this.throttle = memoryLimits.writeThrottle();
+        this.stream = writePath.stream();
+        this.isLoading = dataset.state()::isLoading;
+        this.keyspace = dataset.keyspace();
+        this.settings = env.settings();
+        this.propagation = writePath.propagation();
+        this.stats = diagnostics.stats();
+        this.latency = diagnostics.latency();
+        this.deletions = deletions;
+        this.clock = env.clock();
+        this.deletionsSuspended = () -> deletionsSuspended.getAsBoolean() && !evictsAsReplica(env.settings(), env.clock(), dataset.state(), dataset.loadProgress(), ports, pause);
         // Sample keys with a fast generator: SecureRandom would dominate the cost of an eviction.
         this.pool = new EvictionPool(
-                core.keyspace(), new SplittableRandom(core.clock().nanos()));
+                dataset.keyspace(), new SplittableRandom(env.clock().nanos()));
     }
 
-    private static boolean evictsAsReplica(EngineCore core, EnginePorts ports, PauseGate pause) {
-        return !core.settings().isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)
+    private static boolean evictsAsReplica(Settings settings, Clock clock, DatasetState datasetState, LoadProgress loadProgress, EnginePorts ports, PauseGate pause) {
+        return !settings.isOn(Directives.REPLICA_IGNORE_MAX_MEMORY)
                 && ports.replication().isReplica()
                 && !ports.membership().isMember()
-                && !core.isLoading()
-                && !core.loadProgress().isUnderWay()
-                && !pause.isPaused(core.clock().unixMillis());
+                && !datasetState.isLoading()
+                && !loadProgress.isUnderWay()
+                && !pause.isPaused(clock.unixMillis());
     }
 
     /// Evicts keys until memory is within `maxmemory` or the time budget is spent. Call only between requests, because

@@ -77,18 +77,18 @@ final class Expiry implements KeyLookup, InfoSource {
 
     /// @param deletionsSuspended true while keys must not be deleted: the node is replicating, or writes are paused
     /// @param sweepsAsReplica true if this is a replica that may expire the keys written by its own clients
-    Expiry(EngineCore core, BooleanSupplier deletionsSuspended, BooleanSupplier sweepsAsReplica) {
-        this.settings = core.settings();
-        this.keyspace = core.keyspace();
-        this.deletions = new ServerDeletions(core);
-        this.propagation = core.propagation();
-        this.journal = core.aofBuffer();
-        this.use = core.memoryUse();
-        this.stats = core.stats();
-        this.events = core.events();
+    Expiry(Environment env, NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryUse memoryUse, KeyspaceEvents events, ServerDeletions deletions, BooleanSupplier deletionsSuspended, BooleanSupplier sweepsAsReplica) {
+        this.settings = env.settings();
+        this.keyspace = keyspace;
+        this.deletions = deletions;
+        this.propagation = writePath.propagation();
+        this.journal = writePath.aofBuffer();
+        this.use = memoryUse;
+        this.stats = stats;
+        this.events = events;
         this.deletionsSuspended = deletionsSuspended;
         this.sweepsAsReplica = sweepsAsReplica;
-        this.random = core.random();
+        this.random = env.random();
         this.keyCursors = new int[keyspace.databaseCount()];
         this.hashCursors = new int[keyspace.databaseCount()];
     }

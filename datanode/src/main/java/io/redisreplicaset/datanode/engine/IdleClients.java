@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.ClientRegistry;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.config.Directives;
@@ -9,16 +10,16 @@ import java.util.List;
 final class IdleClients {
     private IdleClients() {}
 
-    static void close(EngineCore core) {
-        long timeoutMillis = core.settings().whole(Directives.TIMEOUT_SECONDS) * 1000;
+    static void close(Environment env, ClientRegistry clients) {
+        long timeoutMillis = env.settings().whole(Directives.TIMEOUT_SECONDS) * 1000;
         if (timeoutMillis == 0) {
             return;
         }
-        long now = core.clock().unixMillis();
-        for (Client client : List.copyOf(core.clients().all())) {
+        long now = env.clock().unixMillis();
+        for (Client client : List.copyOf(clients.all())) {
             client.noteUnreadBytes(now);
             if (!mayIdle(client) && now - client.lastInteractionMillis() > timeoutMillis) {
-                core.log().verbose("Closing idle client");
+                env.log().verbose("Closing idle client");
                 client.connection().close();
             }
         }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.redisreplicaset.datanode.command.BlockReason;
 import io.redisreplicaset.datanode.command.Client;
@@ -66,7 +67,7 @@ public final class InfoReport {
     /// The mask for the 24-bit LRU clock.
     private static final int LRU_CLOCK = (1 << 24) - 1;
 
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final Keyspace keyspace; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientState clientState;
     private final CommandTable commands;
     private final List<InfoSource> sources;
     private final InstantaneousMetrics rates;
@@ -95,11 +96,11 @@ public final class InfoReport {
         }
     }
 
-    InfoReport(EngineCore core, CommandTable commands, List<InfoSource> sources) {
-        this.core = core;
+    InfoReport(Environment env, Diagnostics diagnostics, Keyspace keyspace, WritePath writePath, MemoryUse memoryUse, ClientState clientState, CommandTable commands, List<InfoSource> sources) {
+        this.env = env; this.diagnostics = diagnostics; this.keyspace = keyspace; this.writePath = writePath; this.memoryUse = memoryUse; this.clientState = clientState;
         this.commands = commands;
         this.sources = sources;
-        this.rates = new InstantaneousMetrics(core.stats());
+        this.rates = new InstantaneousMetrics(diagnostics.stats());
     }
 
     /// Takes a sample for the `instantaneous_…` lines; to be called ten times a second.
@@ -118,12 +119,12 @@ public final class InfoReport {
             switch (section) {
                 case "server" -> server(lines);
                 case "clients" -> clients(lines);
-                case "memory" -> MemoryInfoSection.add(lines, core);
+                case "memory" -> MemoryInfoSection.add(lines, env.settings(), keyspace, writePath.aofBuffer(), memoryUse);
                 case "stats" -> stats(lines);
                 case "cpu" -> processor(lines);
                 case "commandstats" -> forEachCommand(spec -> commandLine(lines, spec));
                 case "errorstats" ->
-                    core.stats().errors().forEach((kind, count) -> lines.add("errorstat_" + kind, "count=" + count));
+                    diagnostics.stats().errors().forEach((kind, count) -> lines.add("errorstat_" + kind, "count=" + count));
                 case "latencystats" -> latencyStats(lines);
                 case "cluster" -> lines.add("cluster_enabled", 0);
                 case "keyspace" -> keyspace(lines);
@@ -160,7 +161,7 @@ public final class InfoReport {
     }
 
     private void server(Lines lines) {
-        long uptime = (core.clock().unixMillis() - core.startedMillis()) / 1000;
+        long uptime = (env.clock().unixMillis() - diagnostics.identity().startedMillis()) / 1000;
         lines.add("redis_version", ServerVersion.REDIS_COMPATIBLE)
                 .add("redis_git_sha1", "00000000")
                 .add("redis_git_dirty", 0)
@@ -176,23 +177,23 @@ public final class InfoReport {
                 .add("gcc_version", "0.0.0") // as Redis reports when not built with GCC
                 .add("java_version", Runtime.version().toString())
                 .add("process_id", ProcessHandle.current().pid())
-                .add("run_id", core.runId())
-                .add("tcp_port", core.settings().reportedPort())
-                .add("server_time_usec", core.clock().unixMillis() * 1000)
+                .add("run_id", diagnostics.identity().runId())
+                .add("tcp_port", env.settings().reportedPort())
+                .add("server_time_usec", env.clock().unixMillis() * 1000)
                 .add("uptime_in_seconds", uptime)
                 .add("uptime_in_days", uptime / 86400)
-                .add("hz", core.settings().whole(Directives.HZ))
-                .add("configured_hz", core.settings().whole(Directives.HZ))
-                .add("lru_clock", core.clock().unixMillis() / 1000 & LRU_CLOCK)
+                .add("hz", env.settings().whole(Directives.HZ))
+                .add("configured_hz", env.settings().whole(Directives.HZ))
+                .add("lru_clock", env.clock().unixMillis() / 1000 & LRU_CLOCK)
                 .add("io_threads_active", hasIoThreads() ? 1 : 0);
     }
 
     private void clients(Lines lines) {
-        long replicas = core.clients().all().stream().filter(Client::isReplica).count();
-        long parked = core.clients().all().stream().filter(Client::isBlocked).count();
-        lines.add("connected_clients", core.clients().size() - replicas)
+        long replicas = clientState.clients().all().stream().filter(Client::isReplica).count();
+        long parked = clientState.clients().all().stream().filter(Client::isBlocked).count();
+        lines.add("connected_clients", clientState.clients().size() - replicas)
                 .add("cluster_connections", 0)
-                .add("maxclients", core.settings().whole(Directives.MAX_CLIENTS))
+                .add("maxclients", env.settings().whole(Directives.MAX_CLIENTS))
                 .add(
                         "client_recent_max_input_buffer",
                         max(client -> client.connection().inputBytes()))
@@ -200,16 +201,16 @@ public final class InfoReport {
                         "client_recent_max_output_buffer",
                         max(client -> client.connection().pendingBytes()))
                 .add("blocked_clients", parked)
-                .add("tracking_clients", core.invalidations().trackingClients())
+                .add("tracking_clients", clientState.invalidations().trackingClients())
                 .add(
                         "clients_in_timeout_table",
-                        core.clients().all().stream()
+                        clientState.clients().all().stream()
                                 .filter(InfoReport::waitsForTime)
                                 .count());
     }
 
     private long max(ToLongFunction<Client> bytes) {
-        return core.clients().all().stream().mapToLong(bytes).max().orElse(0);
+        return clientState.clients().all().stream().mapToLong(bytes).max().orElse(0);
     }
 
     private static boolean waitsForTime(Client client) {
@@ -221,8 +222,8 @@ public final class InfoReport {
     }
 
     private void stats(Lines lines) {
-        NodeStats stats = core.stats();
-        long now = core.clock().nanos();
+        NodeStats stats = diagnostics.stats();
+        long now = env.clock().nanos();
         lines.add("total_connections_received", stats.connectionsReceived)
                 .add("total_commands_processed", stats.commandsProcessed)
                 .add("instantaneous_ops_per_sec", rates.commandsPerSecond())
@@ -249,14 +250,14 @@ public final class InfoReport {
                 .add("evicted_clients", stats.evictedClients)
                 .add("keyspace_hits", stats.keyspaceHits)
                 .add("keyspace_misses", stats.keyspaceMisses)
-                .add("pubsub_channels", core.pubSub().channelCount())
-                .add("pubsub_patterns", core.pubSub().patternCount())
-                .add("pubsubshard_channels", core.pubSub().allShardChannels().size())
+                .add("pubsub_channels", clientState.pubSub().channelCount())
+                .add("pubsub_patterns", clientState.pubSub().patternCount())
+                .add("pubsubshard_channels", clientState.pubSub().allShardChannels().size())
                 .add("latest_fork_usec", 0)
-                .add("total_forks", core.stats().snapshotJobs)
-                .add("tracking_total_keys", core.invalidations().keys())
-                .add("tracking_total_items", core.invalidations().items())
-                .add("tracking_total_prefixes", core.invalidations().prefixes())
+                .add("total_forks", diagnostics.stats().snapshotJobs)
+                .add("tracking_total_keys", clientState.invalidations().keys())
+                .add("tracking_total_items", clientState.invalidations().items())
+                .add("tracking_total_prefixes", clientState.invalidations().prefixes())
                 .add("total_error_replies", stats.errorReplies())
                 .add("dump_payload_sanitizations", stats.payloadsChecked)
                 .add("unexpected_error_replies", stats.unexpectedErrorReplies)
@@ -265,7 +266,7 @@ public final class InfoReport {
                 .add("io_threaded_reads_processed", hasIoThreads() ? stats.readsProcessed : 0)
                 .add("io_threaded_writes_processed", hasIoThreads() ? stats.writesProcessed : 0)
                 .add("eventloop_longest_turn_usec", stats.longestIterationNanos / 1000)
-                .add("held_replies", core.replyGate().heldReplies());
+                .add("held_replies", writePath.replyGate().heldReplies());
         ALWAYS_ZERO.forEach(name -> lines.add(name, 0));
     }
 
@@ -306,7 +307,7 @@ public final class InfoReport {
     }
 
     private void latencyStats(Lines lines) {
-        if (core.settings().isOn(Directives.LATENCY_TRACKING)) {
+        if (env.settings().isOn(Directives.LATENCY_TRACKING)) {
             forEachCommand(spec -> latencyLine(lines, spec));
         }
     }
@@ -314,7 +315,7 @@ public final class InfoReport {
     private void latencyLine(Lines lines, CommandSpec spec) {
         LatencyHistogram latencies = spec.stats().latencies();
         if (latencies != null) {
-            String percentiles = core.settings().get(Directives.LATENCY_PERCENTILES).stream()
+            String percentiles = env.settings().get(Directives.LATENCY_PERCENTILES).stream()
                     .map(each -> "p" + Percentiles.text(each)
                             + String.format(Locale.ROOT, "=%.3f", latencies.nanosAt(each) / 1000.0))
                     .collect(Collectors.joining(","));
@@ -323,7 +324,7 @@ public final class InfoReport {
     }
 
     private void keyspace(Lines lines) {
-        for (Database database : core.keyspace().databases()) {
+        for (Database database : keyspace.databases()) {
             if (database.size() > 0) {
                 lines.add(
                         "db" + database.index(),
@@ -341,7 +342,7 @@ public final class InfoReport {
 
     /// Estimates `avg_ttl` from a sample of up to 16 keys.
     private long averageTtl(Database database) {
-        long now = core.clock().unixMillis();
+        long now = env.clock().unixMillis();
         long total = 0;
         int count = 0;
         for (int place = 0; place < 16; place++) {
@@ -355,6 +356,6 @@ public final class InfoReport {
     }
 
     private boolean hasIoThreads() {
-        return core.settings().whole(Directives.IO_THREADS) > 1;
+        return env.settings().whole(Directives.IO_THREADS) > 1;
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.ClientRegistry;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.membership.WriteVerdict;
@@ -14,13 +15,13 @@ final class IsolatedClients {
     /// The check interval. It also limits the reconnect rate of a subscriber that keeps returning to this data node.
     private static final long PERIOD_NANOS = 1_000_000_000L;
 
-    private final EngineCore core;
+    private final ReplyGate replyGate; private final ClientRegistry clients;
     private final ServerState circumstances;
     private final BlockedClients blocked;
     private long nextNanos = Long.MIN_VALUE;
 
-    IsolatedClients(EngineCore core, ServerState circumstances, BlockedClients blocked) {
-        this.core = core;
+    IsolatedClients(ReplyGate replyGate, ClientRegistry clients, ServerState circumstances, BlockedClients blocked) {
+        this.replyGate = replyGate; this.clients = clients;
         this.circumstances = circumstances;
         this.blocked = blocked;
     }
@@ -30,11 +31,11 @@ final class IsolatedClients {
                 && circumstances.gate().readVerdict(nowNanos) instanceof WriteVerdict.Refuse(String error)) {
             nextNanos = nowNanos + PERIOD_NANOS;
             blocked.disconnectAll(error);
-            List<Client> listeners = core.clients().all().stream()
+            List<Client> listeners = clients.all().stream()
                     .filter(client -> client.isOrdinary() && !client.isClosing())
                     .filter(client -> client.subscriptions().count() > 0 || client.tracking() != null)
                     .toList();
-            listeners.forEach(core.replyGate()::drop);
+            listeners.forEach(replyGate::drop);
         }
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.command.MemoryUsage;
 import io.redisreplicaset.datanode.config.Directives;
@@ -13,11 +14,10 @@ final class MemoryInfoSection {
 
     private MemoryInfoSection() {}
 
-    static void add(Lines lines, EngineCore core) {
-        Keyspace keyspace = core.keyspace();
-        MemoryUsage facts = core.memoryUse().usage(keyspace, core.aofBuffer());
-        BufferLimits buffers = core.memoryUse().bufferLimits();
-        MemoryBudget budget = core.memoryUse().budget();
+    static void add(Lines lines, Settings settings, Keyspace keyspace, AofBuffer aofBuffer, MemoryUse memoryUse) {
+        MemoryUsage facts = memoryUse.usage(keyspace, aofBuffer);
+        BufferLimits buffers = memoryUse.bufferLimits();
+        MemoryBudget budget = memoryUse.budget();
         Runtime runtime = Runtime.getRuntime();
         lines.add("used_memory", facts.used())
                 .add("used_memory_human", human(facts.used()))
@@ -36,16 +36,16 @@ final class MemoryInfoSection {
                 .add("allocator_resident", facts.resident())
                 .add("total_system_memory", budget.limitBytes())
                 .add("total_system_memory_human", human(budget.limitBytes()))
-                .add("maxmemory", core.memoryUse().maxBytes())
-                .add("maxmemory_human", human(core.memoryUse().maxBytes()))
-                .add("maxmemory_policy", core.settings().get(Directives.MAX_MEMORY_POLICY));
+                .add("maxmemory", memoryUse.maxBytes())
+                .add("maxmemory_human", human(memoryUse.maxBytes()))
+                .add("maxmemory_policy", settings.get(Directives.MAX_MEMORY_POLICY));
         waste(lines, facts);
         lines.add("mem_limit_heap", buffers.heapBytes())
                 .add("mem_limit_buffers", buffers.bufferBytes())
                 .add("mem_limit_jvm", budget.reservedBytes())
                 .add("mem_limit_data", budget.ceilingBytes())
                 .add("mem_limit_load", budget.loadBytes())
-                .add("mem_budget_free", core.memoryUse().freeBytes())
+                .add("mem_budget_free", memoryUse.freeBytes())
                 .add("mem_detached_values", keyspace.memory().detachedBytes());
         // Always 0, because replica output buffers are already excluded from used_memory.
         lines.add("mem_not_counted_for_evict", 0)
@@ -54,7 +54,7 @@ final class MemoryInfoSection {
                         "mem_snapshot_budget",
                         keyspace.memory().hasSnapshot()
                                 ? keyspace.memory().budgetOfSnapshot()
-                                : core.memoryUse().snapshotBudget())
+                                : memoryUse.snapshotBudget())
                 .add("mem_replication_backlog", facts.backlog())
                 .add("mem_total_replication_buffers", facts.backlog() + facts.replicas())
                 .add("mem_clients_slaves", facts.replicas())

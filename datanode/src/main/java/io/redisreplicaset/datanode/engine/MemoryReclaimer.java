@@ -41,13 +41,13 @@ final class MemoryReclaimer {
     private long commandsAtLastSlice;
     private long lastSliceEndNanos;
 
-    MemoryReclaimer(EngineCore core) {
-        this.keyspace = core.keyspace();
-        this.stats = core.stats();
-        this.pauseEndNanos = core.clock().nanos();
-        this.use = core.memoryUse();
-        this.clock = core.clock();
-        this.nextPassNanos = core.clock().nanos() + PAUSE_NANOS;
+    MemoryReclaimer(Clock clock, NodeStats stats, Keyspace keyspace, MemoryUse memoryUse) {
+        this.keyspace = keyspace;
+        this.stats = stats;
+        this.pauseEndNanos = clock.nanos();
+        this.use = memoryUse;
+        this.clock = clock;
+        this.nextPassNanos = clock.nanos() + PAUSE_NANOS;
     }
 
     /// Starts a defragmentation pass if one is needed.

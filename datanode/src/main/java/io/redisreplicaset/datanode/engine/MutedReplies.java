@@ -11,8 +11,8 @@ final class MutedReplies {
     private final RespWriter muted;
 
     /// Uses the normal reply limits, because a discarded reply takes as much heap as a sent one.
-    MutedReplies(EngineCore core) {
-        this.muted = core.newReplies(512);
+    MutedReplies(MemoryLimits memoryLimits) {
+        this.muted = memoryLimits.newReplies(512);
     }
 
     /// Whether `reply` is the buffer for discarded replies.

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.command.BlockReason;
 import io.redisreplicaset.datanode.command.Client;
@@ -26,7 +27,7 @@ final class ParkedClients {
         void answerMeanwhile(Client client, Consumer<RespWriter> answer);
     }
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeStats stats; private final ReplyGate replyGate; private final MemoryLimits memoryLimits;
     private final ProcessControl process;
     private final PauseGate pause;
     private final Admission admission;
@@ -41,14 +42,14 @@ final class ParkedClients {
     private final Set<Client> others = new LinkedHashSet<>();
 
     ParkedClients(
-            EngineCore core,
+            Clock clock, NodeStats stats, ReplyGate replyGate, MemoryLimits memoryLimits,
             EnginePorts ports,
             PauseGate pause,
             Admission admission,
             Service service,
             UnblockedClients unblocked) {
         this.unblocked = unblocked;
-        this.core = core;
+        this.clock = clock; this.stats = stats; this.replyGate = replyGate; this.memoryLimits = memoryLimits;
         this.process = ports.process();
         this.pause = pause;
         this.admission = admission;
@@ -73,7 +74,7 @@ final class ParkedClients {
     /// Resumes or answers the clients whose wait is over.
     void serve(long nowNanos) {
         if (!paused.isEmpty()) {
-            pause.endIfOver(core.clock().unixMillis());
+            pause.endIfOver(clock.unixMillis());
             if (isPauseOver(nowNanos)) {
                 serve(paused, nowNanos);
             }
@@ -113,7 +114,7 @@ final class ParkedClients {
                 boolean isDue = switch (until) {
                     case END_OF_TURN -> true;
                     case END_OF_PAUSE -> isPauseOver(nowNanos);
-                    case MEMORY_IS_FREE -> !core.writeThrottle().holds(request);
+                    case MEMORY_IS_FREE -> !memoryLimits.writeThrottle().holds(request);
                     case REPLIES_HAVE_LEFT -> mayResume(client);
                 };
                 if (isDue && !client.isClosing()) {
@@ -138,7 +139,7 @@ final class ParkedClients {
     }
 
     private boolean isPauseOver(long nowNanos) {
-        return !pause.isPaused(core.clock().unixMillis()) && !admission.parks(nowNanos);
+        return !pause.isPaused(clock.unixMillis()) && !admission.parks(nowNanos);
     }
 
     /// Whether a request that waits for output space or memory became ready after [#serve(long)]. Nothing else would
@@ -155,11 +156,11 @@ final class ParkedClients {
         return client.blockReason() instanceof BlockReason.Postponed wait
                 && wait.until() == BlockReason.Until.MEMORY_IS_FREE
                 && !client.isClosing()
-                && !core.writeThrottle().holds(wait.request());
+                && !memoryLimits.writeThrottle().holds(wait.request());
     }
 
     private boolean mayResume(Client client) {
-        return !client.isClosing() && !core.outputBudget().postpones(client, true);
+        return !client.isClosing() && !memoryLimits.outputBudget().postpones(client, true);
     }
 
     private void retry(Client client, Request request) {
@@ -187,7 +188,7 @@ final class ParkedClients {
         remove(client);
         service.answerMeanwhile(client, reply -> {
             if (isError) {
-                BlockedClients.failForced(core, client, reply);
+                BlockedClients.failForced(stats, client, reply);
             } else {
                 acks.count().write(reply);
             }
@@ -229,13 +230,13 @@ final class ParkedClients {
         client.closeAfterReply();
         if (client.heldBytes() > 0) {
             // Send no error: the client would mistake it for the first reply still held for the quorum.
-            core.replyGate().drop(client);
+            replyGate.drop(client);
             return;
         }
         // Use a separate writer: the engine's shared one may hold another client's replies.
         RespWriter finalReply = new RespWriter(128);
         finalReply.error(error);
-        core.stats().netOutputBytes += finalReply.length();
+        stats.netOutputBytes += finalReply.length();
         client.connection().send(finalReply.buffer(), 0, finalReply.length());
         client.connection().closeAfterFlush();
     }

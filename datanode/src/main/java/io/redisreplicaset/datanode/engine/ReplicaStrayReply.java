@@ -12,17 +12,17 @@ final class ReplicaStrayReply {
     private ReplicaStrayReply() {}
 
     /// Disconnects a replica whose command produced a reply, and logs the reply.
-    static void drop(EngineCore core, Client replica, RespWriter reply) {
+    static void drop(NodeLog log, Client replica, RespWriter reply) {
         CommandSpec command = replica.lastCommand();
         String name = command == null ? "unknown" : command.name();
         int shown = Math.min(reply.length(), MAX_SHOWN_BYTES);
         String text = new String(reply.buffer(), 0, shown, StandardCharsets.UTF_8).strip();
         if (text.startsWith("-")) {
-            core.log()
+            log
                     .warning("== CRITICAL == This master is sending an error to its replica: '" + text.substring(1)
                             + "' after processing the command '" + name + "'");
         }
-        core.log()
+        log
                 .warning("Replica generated a reply to command '" + name + "', disconnecting it: "
                         + text.replace("\r\n", " "));
         replica.connection().close();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationLineage {
     private static final String NO_ID = "0".repeat(ReplicationId.LENGTH);
 
-    private final EngineCore core;
+    private final Environment env;
     private final ReplicationStream stream;
     private final Propagation propagation;
     private ReplicationHistory history;
@@ -29,15 +29,15 @@ public final class ReplicationLineage {
 
     private int upstreamDatabase;
 
-    public ReplicationLineage(EngineCore core) {
-        this.core = core;
-        this.stream = core.stream();
-        this.propagation = core.propagation();
+    public ReplicationLineage(Environment env, ReplicationStream stream, Propagation propagation) {
+        this.env = env;
+        this.stream = stream;
+        this.propagation = propagation;
         this.history = ReplicationHistory.startingWith(freshId());
     }
 
     private ReplicationId freshId() {
-        ReplicationId drawn = new ReplicationId(core.newId());
+        ReplicationId drawn = new ReplicationId(env.newId());
         lastGeneratedId = drawn;
         return drawn;
     }

@@ -123,7 +123,7 @@ public final class ReplyGate {
         return heldBytes;
     }
 
-    int heldReplies() {
+    public int heldReplies() {
         return queue.size();
     }
 

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.KeyspaceEvents;
+import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.command.Invocation;
 import io.redisreplicaset.datanode.command.RuntimeStateControl;
@@ -28,7 +30,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// new script for every call.
     private static final long EVAL_WINDOW_NANOS = 60_000_000_000L;
 
-    private final EngineCore core;
+    private final Settings settings; private final Clock clock; private final Propagation propagation; private final KeyspaceEvents keyspaceEvents;
     private RuntimeState state = new RuntimeState();
     private boolean isMember;
     private BooleanSupplier isMaster = () -> false;
@@ -43,8 +45,8 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     private long evalWindowNanos;
     private int evalWindowBytes;
 
-    RuntimeStateReplicator(EngineCore core) {
-        this.core = core;
+    RuntimeStateReplicator(Settings settings, Clock clock, Propagation propagation, KeyspaceEvents keyspaceEvents) {
+        this.settings = settings; this.clock = clock; this.propagation = propagation; this.keyspaceEvents = keyspaceEvents;
     }
 
     /// Called once on a replica set member, before it loads its data.
@@ -54,7 +56,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
         isMember = true;
         isMaster = master;
         configuredEvents = currentEvents();
-        evalWindowNanos = core.clock().nanos();
+        evalWindowNanos = clock.nanos();
     }
 
     /// @param condition holds while the stream must not grow, as during a switchover
@@ -70,7 +72,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// Whether this master may replicate a script or setting change. Write pauses are not checked, because the
     /// running command has already waited for them.
     private boolean mayAppend() {
-        return replicatesChanges() && core.propagation().isOpen();
+        return replicatesChanges() && propagation.isOpen();
     }
 
     /// Whether this master may replicate a script or setting change, and writes are not paused. For callers that
@@ -82,7 +84,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     /// Applies a script or setting change locally, and buffers it for replication with the running request's writes.
     private void append(int database, String name, byte[] value) {
         boolean _ = state.apply(name, value);
-        core.propagation().gather(database, REPLCONF, GETACK, ANY, Ascii.bytes(name), value);
+        propagation.gather(database, REPLCONF, GETACK, ANY, Ascii.bytes(name), value);
     }
 
     // ------------------------------------------------------------------ notify-keyspace-events
@@ -127,7 +129,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
             eventsAreDue = false;
             if (wantedEvents().isPresent() || state.events().isPresent()) {
                 append(0, RuntimeState.EVENTS, RuntimeState.render(wantedEvents()));
-                core.propagation().commit(true);
+                propagation.commit(true);
             }
         }
     }
@@ -157,12 +159,12 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     }
 
     private String currentEvents() {
-        return core.settings().get(Directives.NOTIFY_EVENTS);
+        return settings.get(Directives.NOTIFY_EVENTS);
     }
 
     private void applyEvents(String value) {
-        core.settings().set(Directives.NOTIFY_EVENTS, value);
-        core.events().configure(value);
+        settings.set(Directives.NOTIFY_EVENTS, value);
+        keyspaceEvents.configure(value);
     }
 
     // ------------------------------------------------------------------ scripts
@@ -190,7 +192,7 @@ public final class RuntimeStateReplicator implements RuntimeStateControl {
     }
 
     private boolean takeEvalBudget(Source script) {
-        long now = core.clock().nanos();
+        long now = clock.nanos();
         if (now - evalWindowNanos >= EVAL_WINDOW_NANOS) {
             evalWindowNanos = now;
             evalWindowBytes = 0;

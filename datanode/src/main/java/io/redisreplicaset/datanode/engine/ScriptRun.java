@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The commands run as a separate pseudo-client, so a SELECT in the script does not affect the caller.
 final class ScriptRun implements ScriptHost {
-    private final EngineCore core;
+    private final Diagnostics diagnostics; private final Propagation propagation; private final PropagationBudget propagationBudget; private final ClientState clientState;
     private final Admission admission;
     private final Dispatcher dispatcher;
     private final ScriptWatch watch;
@@ -38,14 +38,14 @@ final class ScriptRun implements ScriptHost {
     private boolean mayDebug;
 
     ScriptRun(
-            EngineCore core,
+            Diagnostics diagnostics, Propagation propagation, PropagationBudget propagationBudget, ClientState clientState,
             Admission admission,
             Dispatcher dispatcher,
             ScriptWatch watch,
             Invocation in,
             ScriptCode code,
             boolean changesNothing) {
-        this.core = core;
+        this.diagnostics = diagnostics; this.propagation = propagation; this.propagationBudget = propagationBudget; this.clientState = clientState;
         this.admission = admission;
         this.dispatcher = dispatcher;
         this.watch = watch;
@@ -113,18 +113,18 @@ final class ScriptRun implements ScriptHost {
         }
         if (!hasWritten && spec.has(CommandFlag.WRITE)) {
             hasWritten = true;
-            core.busy().work(BusyClock.Work.WRITING_SCRIPT);
+            diagnostics.busy().work(BusyClock.Work.WRITING_SCRIPT);
         }
         client.protocol(reply.protocol());
         lastCommandEndNanos = dispatcher.runForScript(client, command, request, reply);
         if (spec.has(CommandFlag.READONLY)) {
             // Client tracking uses the script's declared keys, since the caller does not know which keys it read.
-            core.invalidations().recordRead(caller, in.spec(), in.request());
+            clientState.invalidations().recordRead(caller, in.spec(), in.request());
         }
     }
 
     private ScriptFailure refused(String error) {
-        core.stats().failedWith(error);
+        diagnostics.stats().failedWith(error);
         return ScriptFailure.ofCountedRefusal(error);
     }
 
@@ -135,7 +135,7 @@ final class ScriptRun implements ScriptHost {
         if (spec.has(CommandFlag.NOSCRIPT) && !(mayDebug && spec.has(CommandFlag.FOR_TEST_SCRIPTS))) {
             throw new ErrorReply("ERR This Redis command is not allowed from script");
         }
-        core.access().requireInScript(caller, spec, request);
+        clientState.access().requireInScript(caller, spec, request);
         boolean writes = spec.has(CommandFlag.WRITE);
         if (changesNothing && (writes || spec.has(CommandFlag.MAY_REPLICATE))) {
             throw new ErrorReply("ERR Write commands are not allowed from read-only scripts.");
@@ -146,7 +146,7 @@ final class ScriptRun implements ScriptHost {
         if (writes || spec.has(CommandFlag.MAY_REPLICATE)) {
             dispatcher.scriptYield().requireMayChange();
             if (!caller.isUpstream()) {
-                core.requirePropagationBudget();
+                propagationBudget.require();
             }
         }
         if (writes && !caller.isUpstream()) {
@@ -169,7 +169,7 @@ final class ScriptRun implements ScriptHost {
     @Override
     public void answersError(String text, boolean isCounted) {
         if (!isCounted) {
-            core.stats().failedWith(text);
+            diagnostics.stats().failedWith(text);
         }
         // Count one failed call, however many errors the reply contains.
         if (!hasFailed) {
@@ -183,7 +183,7 @@ final class ScriptRun implements ScriptHost {
         Command command = dispatcher.lookup().known(request); if (command == null) {
             throw new ScriptFailure("ERR Invalid command passed to redis.acl_check_cmd()");
         }
-        return core.access().denial(caller.user(), command.spec(), request) == null;
+        return clientState.access().denial(caller.user(), command.spec(), request) == null;
     }
 
     @Override
@@ -195,6 +195,6 @@ final class ScriptRun implements ScriptHost {
         }
         // Replicated writes always go to the AOF too, so that replicas need no full sync after a restart from it.
         boolean isInFile = toFile || toReplicas;
-        core.propagation().suppress(!toReplicas, !isInFile);
+        propagation.suppress(!toReplicas, !isInFile);
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -32,7 +33,7 @@ final class ScriptWatch {
         REFUSES_CLIENTS
     }
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final BusyClock busy;
     private final ScriptYield scriptYield;
     private final ProcessControl process;
     private final @Nullable ScriptMember member;
@@ -53,16 +54,16 @@ final class ScriptWatch {
     /// @param member null on a standalone data node
     /// @param serveOthers runs the event loop once
     ScriptWatch(
-            EngineCore core,
+            Environment env, NodeStats stats, BusyClock busy,
             ScriptYield scriptYield,
             ProcessControl process,
             @Nullable ScriptMember member,
             Runnable serveOthers) {
-        this.core = core;
+        this.env = env; this.stats = stats; this.busy = busy;
         this.scriptYield = scriptYield;
         this.process = process;
         this.member = member;
-        this.limits = BusyLimits.of(core.settings());
+        this.limits = BusyLimits.of(env.settings());
         this.serveOthers = serveOthers;
     }
 
@@ -72,19 +73,19 @@ final class ScriptWatch {
         requestBeganNanos = scriptYield.progress().scriptBegins(nowNanos);
         isKilledByUser = false;
         kill = null;
-        core.busy().work(BusyClock.Work.SCRIPT);
+        busy.work(BusyClock.Work.SCRIPT);
     }
 
     /// @return the script's running time in nanoseconds if it was killed for running too long; otherwise 0
     long end(ScriptRun run) {
-        core.busy().work(BusyClock.Work.COMMAND);
+        busy.work(BusyClock.Work.COMMAND);
         if (phase == Phase.UNDISTURBED && kill == null) {
             return 0;
         }
-        long nowNanos = core.clock().nanos();
+        long nowNanos = env.clock().nanos();
         if (phase != Phase.UNDISTURBED) {
             phase = Phase.UNDISTURBED;
-            core.busy().countFrom(nowNanos);
+            busy.countFrom(nowNanos);
             run.caller().connection().readMore(true, StopReason.LONG_SCRIPT);
         }
         long ranNanos = nowNanos - beganNanos;
@@ -102,7 +103,7 @@ final class ScriptWatch {
         if (kill == null) {
             return 0;
         }
-        long ranNanos = core.clock().nanos() - requestBeganNanos;
+        long ranNanos = env.clock().nanos() - requestBeganNanos;
         return limits.causedTimeout(kill, NANOSECONDS.toMillis(ranNanos)) ? ranNanos : 0;
     }
 
@@ -127,7 +128,7 @@ final class ScriptWatch {
         }
         long ranMillis = NANOSECONDS.toMillis(nowNanos - requestBeganNanos);
         if (nowNanos - servedNanos >= SERVE_EVERY_NANOS) {
-            long thresholdMillis = core.settings().whole(Directives.BUSY_REPLY_MILLIS);
+            long thresholdMillis = env.settings().whole(Directives.BUSY_REPLY_MILLIS);
             if (thresholdMillis > 0 && nowNanos - beganNanos >= MILLISECONDS.toNanos(thresholdMillis)) {
                 serve(run, Phase.REFUSES_CLIENTS, nowNanos);
             } else if (member != null && ranMillis >= limits.yieldAfterMillis()) {
@@ -148,7 +149,7 @@ final class ScriptWatch {
     ///
     /// @return the time after the wait
     long awaitLease(ScriptRun run) {
-        long nowNanos = core.clock().nanos();
+        long nowNanos = env.clock().nanos();
         while (member != null && scriptYield.isPossible() && member.awaitsLease(nowNanos)) {
             serve(run, phase == Phase.UNDISTURBED ? Phase.HOLDS_CLIENTS : phase, nowNanos);
             nowNanos = servedNanos;
@@ -160,10 +161,10 @@ final class ScriptWatch {
         if (phase == Phase.UNDISTURBED) {
             // The requests that the caller has pipelined run after the script.
             run.caller().connection().readMore(false, StopReason.LONG_SCRIPT);
-            core.busy().countFrom(requestBeganNanos);
+            busy.countFrom(requestBeganNanos);
         }
         if (next == Phase.REFUSES_CLIENTS && phase != next) {
-            core.log()
+            env.log()
                     .warning("Slow script detected: still in execution after "
                             + NANOSECONDS.toMillis(nowNanos - beganNanos) + " milliseconds, for client id="
                             + run.caller().id() + ". " + run.killCommand() + " ends it. Script name is: "
@@ -171,7 +172,7 @@ final class ScriptWatch {
         }
         phase = next;
         serveOthers.run();
-        servedNanos = core.clock().nanos();
+        servedNanos = env.clock().nanos();
     }
 
     private Optional<BusyLimits.Kill> decideKill(ScriptRun run, long ranMillis, long nowNanos) {
@@ -194,7 +195,7 @@ final class ScriptWatch {
             signalledNanos = nowNanos;
         }
         long waitedMillis = NANOSECONDS.toMillis(nowNanos - signalledNanos);
-        long timeoutMillis = core.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1000;
+        long timeoutMillis = env.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1000;
         if (!run.hasWritten() || waitedMillis >= timeoutMillis) {
             return true;
         }
@@ -207,9 +208,9 @@ final class ScriptWatch {
 
     private void kill(ScriptRun run, BusyLimits.Kill reason, long ranMillis) {
         kill = reason;
-        core.stats().scriptsKilled++;
+        stats.scriptsKilled++;
         String error = reason.error(run.hasWritten());
-        core.log()
+        env.log()
                 .warning("Script " + run.code().name() + " of client id="
                         + run.caller().id() + " ends after " + ranMillis + " milliseconds: " + error);
         throw new ScriptKilledException(error);

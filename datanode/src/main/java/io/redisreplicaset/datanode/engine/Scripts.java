@@ -23,7 +23,7 @@ final class Scripts implements ScriptControl, InfoSource {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final Functions functions; private final Propagation propagation; private final MemoryLimits memoryLimits; private final ClientState clientState;
     private final Admission admission;
     private final Dispatcher dispatcher;
     private final ScriptWatch watch;
@@ -35,23 +35,23 @@ final class Scripts implements ScriptControl, InfoSource {
     private @Nullable ScriptRun running;
     private boolean mayDebug;
 
-    Scripts(EngineCore core, Admission admission, Dispatcher dispatcher, ProcessControl process, ScriptWatch watch) {
-        this.core = core;
+    Scripts(Environment env, Diagnostics diagnostics, Functions functions, Propagation propagation, MemoryLimits memoryLimits, ClientState clientState, Admission admission, Dispatcher dispatcher, ProcessControl process, ScriptWatch watch) {
+        this.env = env; this.diagnostics = diagnostics; this.functions = functions; this.propagation = propagation; this.memoryLimits = memoryLimits; this.clientState = clientState;
         this.admission = admission;
         this.dispatcher = dispatcher;
         this.process = process;
         this.watch = watch;
-        this.heap = new ScriptHeap(Runtime.getRuntime(), core.clock());
+        this.heap = new ScriptHeap(Runtime.getRuntime(), env.clock());
         this.cache = new ScriptCache(Runtime.getRuntime().maxMemory() / CACHE_HEAP_DIVISOR);
-        core.functions().whileRunning(this::working);
+        functions.whileRunning(this::working);
     }
 
     /// The Lua engine for EVAL. Created lazily, because many nodes never run a script.
     private ScriptEngine engine() {
         ScriptEngine present = engine;
         if (present == null) {
-            int maxReplyBytes = core.memoryUse().bufferLimits().replyBytes() / 2;
-            present = new ScriptEngine(new Watch(), core.log()::ofScript, maxReplyBytes);
+            int maxReplyBytes = memoryLimits.use().bufferLimits().replyBytes() / 2;
+            present = new ScriptEngine(new Watch(), env.log()::ofScript, maxReplyBytes);
             engine = present;
         }
         return present;
@@ -75,10 +75,10 @@ final class Scripts implements ScriptControl, InfoSource {
     public void run(Invocation in, ScriptCode code, List<byte[]> keys, List<byte[]> arguments) {
         boolean isReader = in.spec().has(CommandFlag.READONLY);
         requireAllowed(code, isReader);
-        long nowNanos = core.clock().nanos();
+        long nowNanos = env.clock().nanos();
         quarantine.requireAllowed(code, keys, arguments, nowNanos);
         boolean changesNothing = isReader || code.has(ScriptFlag.NO_WRITES);
-        ScriptRun run = new ScriptRun(core, admission, dispatcher, watch, in, code, changesNothing);
+        ScriptRun run = new ScriptRun(diagnostics, propagation, memoryLimits.propagationBudget(), clientState, admission, dispatcher, watch, in, code, changesNothing);
         if (mayDebug) {
             run.allowDebug();
         }
@@ -88,7 +88,7 @@ final class Scripts implements ScriptControl, InfoSource {
             switch (code) {
                 case Script script -> engine().run(script, keys, arguments, run, in.reply());
                 case LibraryFunction function ->
-                    core.functions().engine().call(function, keys, arguments, run, in.reply());
+                    functions.engine().call(function, keys, arguments, run, in.reply());
             }
         } catch (ScriptFailure failure) {
             if (!failure.isCounted()) {
@@ -108,7 +108,7 @@ final class Scripts implements ScriptControl, InfoSource {
                 quarantine.add(
                         code, keys, arguments, watch.causedFailover(), excessiveNanos, nowNanos + excessiveNanos);
             }
-            core.propagation().suppress(false, false);
+            propagation.suppress(false, false);
             // The script's commands were propagated individually.
             in.propagateNothing();
         }
@@ -142,10 +142,10 @@ final class Scripts implements ScriptControl, InfoSource {
         if (!section.equals("memory")) {
             return;
         }
-        FunctionLibraries libraries = core.functions().libraries();
+        FunctionLibraries libraries = functions.libraries();
         ScriptEngine present = engine;
         long ownBytes = present == null ? 0 : present.ownBytes();
-        long ownBytesOfFunctions = core.functions().engineBytes();
+        long ownBytesOfFunctions = functions.engineBytes();
         long scriptBytes = cache.bytes() + libraries.heapBytes();
         lines.add("used_memory_lua", ownBytes)
                 .add("used_memory_vm_eval", ownBytes)
@@ -167,7 +167,7 @@ final class Scripts implements ScriptControl, InfoSource {
     @Override
     public @Nullable Running running() {
         ScriptRun present = running;
-        long millis = (core.clock().nanos() - watch.beganNanos()) / NANOS_PER_MILLI;
+        long millis = (env.clock().nanos() - watch.beganNanos()) / NANOS_PER_MILLI;
         return present == null ? null : new Running(present.code(), present.request(), millis);
     }
 
@@ -239,7 +239,7 @@ final class Scripts implements ScriptControl, InfoSource {
     private final class Watch implements Meter.Watch {
         @Override
         public long allowance(long wanted) {
-            return core.pressure().grantToScript(wanted, heap.grant(wanted));
+            return memoryLimits.pressure().grantToScript(wanted, heap.grant(wanted));
         }
 
         @Override
@@ -251,7 +251,7 @@ final class Scripts implements ScriptControl, InfoSource {
     private void working() {
         ScriptRun present = running;
         if (present != null) {
-            watch.check(present, core.clock().nanos());
+            watch.check(present, env.clock().nanos());
         }
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
 import io.redisreplicaset.datanode.command.Command;
 
 import io.redisreplicaset.datanode.acl.RuleText;
@@ -44,12 +45,12 @@ final class SerializedSession {
 
     /// @param held null if no output is held for the client
     /// @return the serialized session; empty if it is too large
-    static Optional<byte[]> of(Client client, EngineCore core, @Nullable HeldAnnouncements held) {
+    static Optional<byte[]> of(Client client, ReplicationStream stream, Mastership mastership, @Nullable HeldAnnouncements held) {
         RespWriter out = new RespWriter(256, Connection.MAX_STATE_BYTES);
         try {
-            writeSettings(out, client, core.stream().offset());
+            writeSettings(out, client, stream.offset());
             if (held != null) {
-                field(out, "held-replid", core.succession().replicationId());
+                field(out, "held-replid", mastership.succession().replicationId());
                 field(out, "held-offset", held.offset());
                 held.output().forEach(output -> field(out, "held", output.bytes()));
             }
@@ -103,7 +104,7 @@ final class SerializedSession {
     /// Restores the session in `state` on a new client, and sends the Pub/Sub messages missed during the handoff.
     ///
     /// @throws ErrorReply the session cannot be restored, and the client must be disconnected
-    static void restore(ServerContext node, Client client, byte[] state, EngineCore core) {
+    static void restore(ServerContext node, Client client, byte[] state, Mastership mastership) {
         SerializedSession restored = new SerializedSession(node, client);
         RequestParser parser = new RequestParser();
         parser.limits(state.length, true);
@@ -117,12 +118,12 @@ final class SerializedSession {
         } catch (RespProtocolException broken) {
             throw new ErrorReply("ERR session state is malformed: " + broken.getMessage());
         }
-        if (client.lastWriteOffset() > core.masterSinceOffset()) {
+        if (client.lastWriteOffset() > mastership.startOffset()) {
             // The client's last write did not reach this master. Disconnect it, or it would not notice the loss, and
             // its WAIT would count acks of unrelated writes.
             throw new ErrorReply("ERR the client's last write did not reach the new master");
         }
-        if (!restored.held.isEmpty() && !core.succession().includes(restored.heldReplicationId, restored.heldOffset)) {
+        if (!restored.held.isEmpty() && !mastership.succession().includes(restored.heldReplicationId, restored.heldOffset)) {
             throw new ErrorReply("ERR pending messages depend on writes that did not reach the new master");
         }
         restored.catchUp();

@@ -29,13 +29,13 @@ final class ServerDeletions {
     private final WatchTable watches;
     private final KeyspaceEvents events;
 
-    ServerDeletions(EngineCore core) {
-        this.settings = core.settings();
-        this.journal = core.aofBuffer();
-        this.use = core.memoryUse();
-        this.propagation = core.propagation();
-        this.watches = core.watches();
-        this.events = core.events();
+    ServerDeletions(Settings settings, WritePath writePath, MemoryUse memoryUse, ClientState clientState) {
+        this.settings = settings;
+        this.journal = writePath.aofBuffer();
+        this.use = memoryUse;
+        this.propagation = writePath.propagation();
+        this.watches = clientState.watches();
+        this.events = clientState.events();
     }
 
     /// Whether optional deletions must pause, because too many earlier ones are still buffered on the heap for the AOF.

@@ -27,7 +27,13 @@
 /// | [Engine] | the entry point for connections, requests and iterations |
 /// | `EngineNode` | gives commands access to the server's components |
 /// | `EngineControl` | engine operations for commands: CLIENT PAUSE, INFO, DEBUG, SHUTDOWN |
-/// | [EngineCore] | shared state: keyspace, replication stream, clients, settings, clock |
+/// | [EngineCore] | creates the shared state |
+/// | [Environment] | settings, clock, log and random numbers |
+/// | [Diagnostics], [NodeIdentity] | the counters and logs that INFO reports; run id, start time and certificates |
+/// | [Dataset], [DatasetState] | keys, functions and cached scripts; whether they may be served and saved |
+/// | [ClientState] | all clients, with their subscriptions, watched keys and ACL users |
+/// | [WritePath], [Mastership] | the stages after a write, as one group; the last promotion to master |
+/// | [MemoryLimits], [PropagationBudget] | the memory limits, as one group; the heap for one request's writes |
 /// | [EnginePorts] | the components that the server supplies to the engine |
 /// | [EventLoopTask] | a component with periodic and end-of-iteration work |
 /// | [Clock], [NodeLog], [ProcessControl], [ProcessExit] | interfaces to time, the log and the process |

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.acl.RuleException;
 import io.redisreplicaset.datanode.acl.RuleText;
@@ -23,9 +25,8 @@ final class AclStartupLoader {
     /// @param lines the `user` directives of `redis.conf`
     /// @param directory the base directory for a relative `aclfile`
     /// @throws ConfigException users are defined in both files, or can't be read
-    static void apply(EngineCore core, List<ConfigText.Line> lines, Path directory) throws ConfigException {
-        AccessControl access = core.access();
-        String file = core.settings().get(Directives.ACL_FILE);
+    static void apply(Settings settings, NodeLog log, AccessControl access, List<ConfigText.Line> lines, Path directory) throws ConfigException {
+        String file = settings.get(Directives.ACL_FILE);
         if (!file.isEmpty() && !lines.isEmpty()) {
             throw new ConfigException(lines.getFirst().redactedLocation()
                     + ": users can't be defined both in aclfile and in the config file. Remove one of " + "the two");
@@ -46,7 +47,7 @@ final class AclStartupLoader {
                 throw new ConfigException("aclfile: " + refused.text().substring("ERR ".length()));
             }
         }
-        warn(core);
+        warn(settings, log, access);
     }
 
     private static void define(Users users, ConfigText.Line line) throws ConfigException {
@@ -64,18 +65,18 @@ final class AclStartupLoader {
         }
     }
 
-    private static void warn(EngineCore core) {
-        Users users = core.access().users();
+    private static void warn(Settings settings, NodeLog log, AccessControl access) {
+        Users users = access.users();
         for (User user : users.all()) {
             if (!user.rules().isOn()) {
-                core.log()
+                log
                         .notice("The user '" + RuleText.forDisplay(user.name())
                                 + "' is disabled (there is no 'on' among its rules). Make sure that this is intended");
             }
         }
-        if (!core.settings().get(Directives.REQUIRE_PASS).isEmpty()
+        if (!settings.get(Directives.REQUIRE_PASS).isEmpty()
                 && users.defaultUser().rules().needsNoPassword()) {
-            core.log()
+            log
                     .warning("requirepass has no effect: the ACL rules let the user 'default' log in without a" + " password");
         }
     }

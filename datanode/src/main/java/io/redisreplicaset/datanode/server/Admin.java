@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.command.ClientRegistry;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.engine.Diagnostics;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.NodeStats;
@@ -28,7 +34,7 @@ final class Admin implements EventLoopTask {
 
     private static final long SCRIPT_VIEW_NANOS = 100_000_000;
 
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final ClientRegistry clients;
     private final MainEventLoop loop;
     private final Replication replication;
     private final Optional<Membership> membership;
@@ -52,24 +58,24 @@ final class Admin implements EventLoopTask {
         }
     }
 
-    Admin(EngineCore core, MainEventLoop loop, Replication replication, Optional<Membership> membership) {
-        this.core = core;
+    Admin(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryUse memoryUse, ClientRegistry clients, MainEventLoop loop, Replication replication, Optional<Membership> membership) {
+        this.env = env; this.diagnostics = diagnostics; this.dataset = dataset; this.writePath = writePath; this.memoryUse = memoryUse; this.clients = clients;
         this.loop = loop;
         this.replication = replication;
         this.membership = membership;
-        this.limits = BusyLimits.of(core.settings());
+        this.limits = BusyLimits.of(env.settings());
     }
 
     /// @throws IOException the port can't be bound
     void open() throws IOException {
-        int port = (int) core.settings().whole(Directives.ADMIN_PORT);
+        int port = (int) env.settings().whole(Directives.ADMIN_PORT);
         if (port == 0) {
             return;
         }
-        String host = core.settings().get(Directives.ADMIN_BIND);
+        String host = env.settings().get(Directives.ADMIN_BIND);
         InetSocketAddress address = host.equals("*") ? new InetSocketAddress(port) : new InetSocketAddress(host, port);
         server = AdminServer.start(address, this::live, this::ready, new LazyMetrics()::scrape);
-        core.log().log(NodeLog.Level.NOTICE, "Probes and metrics on port " + port);
+        env.log().log(NodeLog.Level.NOTICE, "Probes and metrics on port " + port);
     }
 
     void close() {
@@ -80,7 +86,7 @@ final class Admin implements EventLoopTask {
     }
 
     private Activity activity() {
-        return Activity.of(core.busy(), view.delays().link(), core.clock().nanos());
+        return Activity.of(diagnostics.busy(), view.delays().link(), env.clock().nanos());
     }
 
     /// Answers the liveness probe. It passes while a replica set member is in a long command: all members apply
@@ -94,7 +100,7 @@ final class Admin implements EventLoopTask {
     }
 
     private AdminServer.ProbeResult loopRuns() {
-        long sinceMillis = (core.clock().nanos() - loop.lastIterationNanos()) / 1_000_000;
+        long sinceMillis = (env.clock().nanos() - loop.lastIterationNanos()) / 1_000_000;
         return new AdminServer.ProbeResult(
                 sinceMillis < Math.max(STUCK_MILLIS, limits.busyMillis()),
                 "the event loop last ran " + sinceMillis + " ms ago");
@@ -117,7 +123,7 @@ final class Admin implements EventLoopTask {
     @Override
     public void tick(long nowNanos) {
         view = buildView();
-        if (core.log() instanceof LogWriter log) {
+        if (env.log() instanceof LogWriter log) {
             log.role(!replication.producesStream());
         }
     }
@@ -133,7 +139,7 @@ final class Admin implements EventLoopTask {
     private NodeView buildView() {
         Optional<MembershipStatus> status = membership.map(Membership::member).flatMap(ReplicaSetMember::status);
         hasPeers = status.filter(present -> !present.peers().isEmpty()).isPresent();
-        long replicas = core.clients().all().stream().filter(Client::isReplica).count();
+        long replicas = clients.all().stream().filter(Client::isReplica).count();
         return new NodeView(
                 service(status),
                 member(status),
@@ -142,8 +148,8 @@ final class Admin implements EventLoopTask {
                 traffic(replicas),
                 replication(replicas),
                 source(),
-                new NodeView.Delays(replication.link(), core.stats().busyMillis, core.stats().scriptsKilled),
-                core.certificates());
+                new NodeView.Delays(replication.link(), diagnostics.stats().busyMillis, diagnostics.stats().scriptsKilled),
+                diagnostics.identity().certificates());
     }
 
     private NodeView.Service service(Optional<MembershipStatus> status) {
@@ -153,7 +159,7 @@ final class Admin implements EventLoopTask {
         return new NodeView.Service(
                 role,
                 notReadyReason(role, status),
-                core.isLoading(),
+                dataset.state().isLoading(),
                 status.map(MembershipStatus::writesOpen).orElse(role.equals("master")));
     }
 
@@ -163,25 +169,25 @@ final class Admin implements EventLoopTask {
     }
 
     private NodeView.Keys keys() {
-        NodeStats stats = core.stats();
-        return new NodeView.Keys(core.keyspace().size(), stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses);
+        NodeStats stats = diagnostics.stats();
+        return new NodeView.Keys(dataset.keyspace().size(), stats.expiredKeys, stats.keyspaceHits, stats.keyspaceMisses);
     }
 
     private NodeView.Memory memory() {
         return new NodeView.Memory(
-                core.memoryUse().usedBytes(),
-                core.memoryUse().maxBytes(),
-                EvictionPolicy.of(core.settings().get(Directives.MAX_MEMORY_POLICY))
+                memoryUse.usedBytes(),
+                memoryUse.maxBytes(),
+                EvictionPolicy.of(env.settings().get(Directives.MAX_MEMORY_POLICY))
                         .isAllKeys(),
-                core.stats().evictedKeys,
-                core.stats().errors().of("OOM"));
+                diagnostics.stats().evictedKeys,
+                diagnostics.stats().errors().of("OOM"));
     }
 
     private NodeView.Traffic traffic(long replicas) {
-        NodeStats stats = core.stats();
+        NodeStats stats = diagnostics.stats();
         return new NodeView.Traffic(
-                core.clients().size() - replicas,
-                core.heldReplies(),
+                clients.size() - replicas,
+                writePath.replyGate().heldReplies(),
                 stats.connectionsReceived,
                 stats.commandsProcessed,
                 stats.netInputBytes,
@@ -191,17 +197,17 @@ final class Admin implements EventLoopTask {
     private NodeView.Replication replication(long replicas) {
         return new NodeView.Replication(
                 replication.offset(),
-                core.stream().allocatedBytes(),
+                writePath.stream().allocatedBytes(),
                 replication.link().downMillis(),
                 replicas,
-                core.stats().fullSyncs,
-                core.stats().partialSyncs);
+                diagnostics.stats().fullSyncs,
+                diagnostics.stats().partialSyncs);
     }
 
     /// Returns the reason why the node is not ready for clients, or an empty string if it is ready.
     private String notReadyReason(String role, Optional<MembershipStatus> status) {
-        if (core.isLoading()) {
-            return core.loadProgress().text();
+        if (dataset.state().isLoading()) {
+            return dataset.loadProgress().text();
         }
         return switch (role) {
             case "master" ->

@@ -100,24 +100,24 @@ final class DataNode {
         config.onChange(Directives.LOG_LEVEL, () -> log.level(settings.get(Directives.LOG_LEVEL)));
         watchdog = new Watchdog(clock, loop::lastIterationNanos, log);
         config.onChange(Directives.WATCHDOG_MILLIS, this::watch);
-        TlsService tls = new TlsService(core, loop);
-        AclStartupLoader.apply(core, line.users(), files.directory());
+        TlsService tls = new TlsService(core.env().settings(), core.env().log(), core.diagnostics().identity(), loop);
+        AclStartupLoader.apply(core.env().settings(), core.env().log(), core.clientState().access(), line.users(), files.directory());
         membership = Membership.configured(core, loop, files.directory());
         SetMembership set =
                 membership.map(present -> present.member().history()).orElse(SetMembership.NONE);
         disk = SnapshotDisk.withThread(loop.tasks());
-        SnapshotLoads loads = new SnapshotLoads(core);
-        SnapshotScheduler walks = new SnapshotScheduler(core, disk, new SnapshotThreads(), loop.tasks());
+        SnapshotLoads loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
+        SnapshotScheduler walks = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), disk, new SnapshotThreads(), loop.tasks());
         replication = new Replication(
                 core,
                 new Replication.Ports(set, new UpstreamConnector(loop, settings), ReplicaFeed::of, walks, loads, disk));
-        Snapshots snapshots = new Snapshots(core, walks, loads, replication);
-        RdbStartupLoader firstSnapshot = new RdbStartupLoader(core, loads, disk, exit);
+        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), walks, loads, replication);
+        RdbStartupLoader firstSnapshot = new RdbStartupLoader(core.env(), core.dataset(), loads, disk, exit);
         AppendOnlyFile aof = appendOnlyFile(walks, loads);
         aof.watchConfig(config);
-        loading = new AofStartupLoader(aof, firstSnapshot, exit);
-        shutdown = new Shutdown(core, loads, snapshots, disk, shutdownParticipants(), exit, replication::isReplica);
-        admin = new Admin(core, loop, replication, membership);
+        loading = new AofStartupLoader(core.env(), core.diagnostics().stats(), core.dataset(), core.writePath().aofBuffer(), core.memoryLimits(), aof, firstSnapshot, exit);
+        shutdown = new Shutdown(core.env(), core.dataset().state(), core.dataset().loadProgress(), core.writePath(), loads, snapshots, disk, shutdownParticipants(), exit, replication::isReplica);
+        admin = new Admin(core.env(), core.diagnostics(), core.dataset(), core.writePath(), core.memoryLimits().use(), core.clientState().clients(), loop, replication, membership);
         OomScore score = new OomScore(settings, log, replication::isReplica, Path.of("/proc/self/oom_score_adj"));
         config.applyAndWatch(score::applySettings, Directives.OOM_SCORE_ADJ, Directives.OOM_SCORE_ADJ_VALUES);
         DataGate gate = membership.<DataGate>map(Membership::member).orElse(DataGate.OPEN);
@@ -127,8 +127,8 @@ final class DataNode {
         membership.ifPresent(_ -> config.belongsToSet());
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SentinelService(core, loop, exit, line, files.directory()));
-        sentinelPort = membership.filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0).map(present -> new SentinelPort(core, present)); List<EventLoopTask> parts =
+                : Optional.of(new SentinelService(core.env(), core.clientState().pubSub(), core.clientState().access(), loop, exit, line, files.directory()));
+        sentinelPort = membership.filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0).map(present -> new SentinelPort(core.env().settings(), core.clientState().clients(), present)); List<EventLoopTask> parts =
                 tasksInRunOrder(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
         List<InfoSource> info = new ArrayList<>(List.of(
                 new ServerInfoSection(loop.kind(), line.file(), systemd),
@@ -146,10 +146,10 @@ final class DataNode {
                         replication,
                         snapshots,
                         config,
-                        new ProfileCommand(control, core, profiles),
+                        new ProfileCommand(control, core.env().log(), core.diagnostics().runtimeChanges(), core.dataset().runtimeState(), core.clientState().access(), profiles),
                         transfers,
                         shutdown,
-                        new NodeServerState(core, replication, snapshots, gate),
+                        new NodeServerState(core.env().settings(), core.dataset().state(), core.dataset().loadProgress(), replication, snapshots, gate),
                         parts, info, sentinelPort.map(SentinelPort::sidePort)),
                 new Client(0, new NullConnection("?:0"), 0));
         connectToEngine(snapshots);
@@ -172,11 +172,11 @@ final class DataNode {
                 shutdown,
                 admin,
                 score,
-                new SystemMemory(core.memoryUse(), core.clock().nanos())));
-        JvmMemory jvm = new JvmMemory(core.keyspace().memory(), core.clock());
-        core.memoryUse().process(jvm);
+                new SystemMemory(core.memoryLimits().use(), core.env().clock().nanos())));
+        JvmMemory jvm = new JvmMemory(core.dataset().keyspace().memory(), core.env().clock());
+        core.memoryLimits().use().process(jvm);
         parts.add(jvm);
-        parts.add(new GcTrigger(Runtime.getRuntime(), core.clock()));
+        parts.add(new GcTrigger(Runtime.getRuntime(), core.env().clock()));
         return parts;
     }
 
@@ -237,7 +237,7 @@ final class DataNode {
     private AppendOnlyFile appendOnlyFile(SnapshotScheduler walks, SnapshotLoads loads) {
         Volume volume = new SystemVolume(new DiskThread("aof-sweeper"));
         return new AppendOnlyFile(
-                core,
+                core.env(), core.diagnostics().stats(), core.dataset(), core.writePath(), core.memoryLimits(),
                 new AppendOnlyFile.Ports(
                         volume,
                         new DiskThread("aof-disk"),

@@ -40,7 +40,7 @@ record Membership(
     /// @throws ConfigException the replica set settings conflict
     static Optional<Membership> configured(EngineCore core, MainEventLoop loop, Path directory)
             throws IOException, ConfigException {
-        Settings settings = core.settings();
+        Settings settings = core.env().settings();
         String setId = settings.get(Directives.REPLICASET_ID);
         if (setId.isEmpty()) {
             for (var directive : List.of(Directives.REPLICASET_MASTER_PORT, Directives.REPLICASET_SENTINEL_PORT)) {
@@ -66,7 +66,7 @@ record Membership(
         applyDurability(settings);
         InternalPassword password = PasswordFile.internalPassword(settings);
         MetaFile disk = MetaFile.lock(directory);
-        disk.damage().ifPresent(what -> core.log().warning("One of the two copies in node.meta is corrupt; using the other: " + what));
+        disk.damage().ifPresent(what -> core.env().log().warning("One of the two copies in node.meta is corrupt; using the other: " + what));
         ReplicaSetMember member = new ReplicaSetMember(core, config, password);
         PeerLinks peers = new PeerLinks(loop, password, member.peers(), config);
         MasterPort masterPort = new MasterPort(loop, settings, password, member::masterRoute);

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.LoadProgress;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.DatasetState;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.DataGate;
@@ -8,16 +11,16 @@ import io.redisreplicaset.datanode.engine.replication.Replication;
 import io.redisreplicaset.datanode.engine.snapshot.Snapshots;
 
 /// The server state (loading, role, save errors) that is checked before a command runs.
-record NodeServerState(EngineCore core, Replication replication, Snapshots snapshots, DataGate gate)
+record NodeServerState(Settings settings, DatasetState datasetState, LoadProgress loadProgress, Replication replication, Snapshots snapshots, DataGate gate)
         implements ServerState {
     @Override
     public boolean isLoading() {
-        return core.isLoading();
+        return datasetState.isLoading();
     }
 
     @Override
     public boolean isLoadingSnapshot() {
-        return core.loadProgress().isUnderWay();
+        return loadProgress.isUnderWay();
     }
 
     @Override
@@ -27,7 +30,7 @@ record NodeServerState(EngineCore core, Replication replication, Snapshots snaps
 
     @Override
     public boolean replicaIsReadOnly() {
-        return core.settings().isOn(Directives.REPLICA_READ_ONLY);
+        return settings.isOn(Directives.REPLICA_READ_ONLY);
     }
 
     @Override

@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.command.RuntimeChanges;
+import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.engine.RuntimeStateReplicator;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.ErrorReply;
@@ -23,7 +27,7 @@ import java.util.stream.Stream;
 /// passwords from the operator) is applied atomically, and only if the node could also start with it.
 final class ProfileCommand implements MembershipControl {
     private final MembershipControl member;
-    private final EngineCore core;
+    private final NodeLog log; private final RuntimeChanges runtimeChanges; private final RuntimeStateReplicator runtimeState; private final AccessControl access;
     private final ProfileFiles files;
     private Profile active;
 
@@ -31,13 +35,13 @@ final class ProfileCommand implements MembershipControl {
     private Profile persisted;
 
     /// Applies the operator-provided users and passwords that were read at startup, before any client can connect.
-    ProfileCommand(MembershipControl member, EngineCore core, ProfileFiles files) throws ConfigException {
+    ProfileCommand(MembershipControl member, NodeLog log, RuntimeChanges runtimeChanges, RuntimeStateReplicator runtimeState, AccessControl access, ProfileFiles files) throws ConfigException {
         this.member = member;
-        this.core = core;
+        this.log = log; this.runtimeChanges = runtimeChanges; this.runtimeState = runtimeState; this.access = access;
         this.files = files;
         active = files.first();
         persisted = active;
-        ProfileUsers.define(core.access().users(), active);
+        ProfileUsers.define(access.users(), active);
         member.password().ifPresent(password -> password.replace(files.first().setPasswords()));
     }
 
@@ -81,7 +85,7 @@ final class ProfileCommand implements MembershipControl {
                 throw new ErrorReply(
                         "STALEPROFILE wanted serial " + persisted.serial() + " or more, got " + next.serial());
             }
-            ProfileUsers.check(core.access().users(), next);
+            ProfileUsers.check(access.users(), next);
             configure(in, next);
             ProfileUsers.change(in, active, next);
             password.replace(next.setPasswords());
@@ -89,7 +93,7 @@ final class ProfileCommand implements MembershipControl {
             if (in.is(2, "keep")) {
                 files.persist(text);
                 persisted = next;
-                core.log().notice("Applied profile " + next.serial() + " (settings, users and passwords)");
+                log.notice("Applied profile " + next.serial() + " (settings, users and passwords)");
             }
         } catch (ConfigException refused) {
             throw new ErrorReply("BADPROFILE " + refused.getMessage());
@@ -105,7 +109,7 @@ final class ProfileCommand implements MembershipControl {
             return;
         }
         Settings wanted = next.over(files.base());
-        SystemMemory.fit(wanted, core.log());
+        SystemMemory.fit(wanted, log);
         Membership.applyDurability(wanted);
         // Leave out `notify-keyspace-events`: a value that a client set with CONFIG SET stays until the operator
         // changes that setting.
@@ -122,7 +126,7 @@ final class ProfileCommand implements MembershipControl {
         } catch (ErrorReply refused) {
             throw new ConfigException(refused.text());
         }
-        directives.forEach(directive -> core.runtimeChanges().settingConfigured(directive.name()));
-        core.runtimeState().eventsConfigured(wanted.get(Directives.NOTIFY_EVENTS));
+        directives.forEach(directive -> runtimeChanges.settingConfigured(directive.name()));
+        runtimeState.eventsConfigured(wanted.get(Directives.NOTIFY_EVENTS));
     }
 }

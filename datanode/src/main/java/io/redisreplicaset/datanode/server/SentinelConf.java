@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.command.AccessControl;
 
 import io.redisreplicaset.datanode.config.ConfigRewriter;
 import io.redisreplicaset.datanode.config.ConfigText;
@@ -16,15 +18,15 @@ import java.util.Optional;
 
 /// The `sentinel.conf` on disk.
 final class SentinelConf implements SentinelDisk {
-    private final EngineCore core;
+    private final NodeLog log; private final AccessControl access;
     private final ConfigOnDisk file;
     private final Path directory;
     private List<String> lastWritten = List.of();
     private boolean isFailing;
 
     /// @param directory the base directory for relative script paths
-    SentinelConf(EngineCore core, ConfigOnDisk file, Path directory) {
-        this.core = core;
+    SentinelConf(NodeLog log, AccessControl access, ConfigOnDisk file, Path directory) {
+        this.log = log; this.access = access;
         this.file = file;
         this.directory = directory;
     }
@@ -33,16 +35,16 @@ final class SentinelConf implements SentinelDisk {
     public boolean save(List<List<String>> lines) {
         try {
             List<String> text = ConfigRewriter.withUsers(
-                    SentinelFile.rewrite(read(), lines), core.access().linesForConfig());
+                    SentinelFile.rewrite(read(), lines), access.linesForConfig());
             file.write(text);
             lastWritten = text;
             if (isFailing) {
-                core.log().warning("Saving the config file works again");
+                log.warning("Saving the config file works again");
             }
             isFailing = false;
         } catch (IOException failed) {
             if (!isFailing) {
-                core.log()
+                log
                         .warning("Can't save the config file; this Sentinel will not vote until it can: "
                                 + PlainReason.of(failed));
             }

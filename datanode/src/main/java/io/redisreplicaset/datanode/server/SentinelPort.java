@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.command.ClientRegistry;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection;
@@ -40,7 +41,7 @@ final class SentinelPort implements EventLoopTask {
         FROM_AFAR
     }
 
-    private final EngineCore core;
+    private final Settings settings; private final ClientRegistry clientRegistry;
     private final Membership membership;
     private final int nodePort;
     private final String portSuffix;
@@ -53,10 +54,9 @@ final class SentinelPort implements EventLoopTask {
     private long nextRefreshNanos;
     private boolean isRefreshPending;
 
-    SentinelPort(EngineCore core, Membership membership) {
-        this.core = core;
+    SentinelPort(Settings settings, ClientRegistry clientRegistry, Membership membership) {
+        this.settings = settings; this.clientRegistry = clientRegistry;
         this.membership = membership;
-        Settings settings = core.settings();
         int port = (int) settings.whole(Directives.REPLICASET_SENTINEL_PORT);
         nodePort = (int) settings.whole(Directives.PORT);
         portSuffix = ":" + port;
@@ -65,7 +65,7 @@ final class SentinelPort implements EventLoopTask {
                 setName, port - nodePort, settings.whole(Directives.REPLICASET_DETECTION_MILLIS)));
         side = new SidePort(
                 SentinelCommands.ofSet(AllCommands.table(), this::refresh),
-                new PubSub(core.clients().queryBufferBudget()));
+                new PubSub(clientRegistry.queryBufferBudget()));
     }
 
 SidePort sidePort() { return side; }
@@ -132,7 +132,6 @@ SidePort sidePort() { return side; }
         }
         boolean isCutOff =
                 status.role() == Role.MASTER && membership.member().masterRoute() instanceof MasterRoute.Nowhere;
-        Settings settings = core.settings();
         int masterPort = (int) settings.whole(Directives.REPLICASET_MASTER_PORT);
         boolean announces = masterPort != 0 && settings.isOn(Directives.REPLICASET_SENTINEL_ANNOUNCE_MASTER_PORT);
         emulation.announceMasterAt(announces ? masterPort - nodePort : 0);
@@ -150,7 +149,7 @@ SidePort sidePort() { return side; }
 
     /// Infers this node's address, which is not configured, from the incoming connections of the coordinator and peers.
     private void learnOwnHost() {
-        core.clients().all().stream()
+        clientRegistry.all().stream()
                 .filter(client -> addressEvidence(client) != AddressEvidence.NONE)
                 .max(Comparator.comparing(this::addressEvidence))
                 .filter(best -> addressEvidence(best).compareTo(ownHostEvidence) >= 0)

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.command.AccessControl;
+import io.redisreplicaset.datanode.command.PubSub;
 
 import io.redisreplicaset.datanode.command.CommandTable;
 import io.redisreplicaset.datanode.command.all.AllCommands;
@@ -27,7 +30,7 @@ final class SentinelService implements EventLoopTask {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int SIMULATED_CRASH = 99;
 
-    private final EngineCore core;
+    private final Environment env; private final PubSub pubSub;
     private final Exit exit;
     private final ConfigOnDisk file;
     private final SentinelMachine machine;
@@ -36,25 +39,25 @@ final class SentinelService implements EventLoopTask {
 
     /// @param directory the working directory of scripts
     /// @throws ConfigException a `sentinel` directive is invalid
-    SentinelService(EngineCore core, MainEventLoop loop, Exit exit, CommandLine line, Path directory)
+    SentinelService(Environment env, PubSub pubSub, AccessControl access, MainEventLoop loop, Exit exit, CommandLine line, Path directory)
             throws ConfigException {
-        this.core = core;
+        this.env = env; this.pubSub = pubSub;
         this.exit = exit;
-        Settings settings = core.settings();
+        Settings settings = env.settings();
         file = new ConfigOnDisk(line.file().orElseThrow());
         machine = new SentinelMachine(
                 new SentinelMachine.Identity(
-                        core.newId(), settings.portForPeers(), settings.get(Directives.REQUIRE_PASS)),
+                        env.newId(), settings.portForPeers(), settings.get(Directives.REQUIRE_PASS)),
                 line.sentinel().orElseThrow(),
-                new SentinelConf(core, file, directory),
-                core.random(),
-                core.clock().nanos() / NANOS_PER_MILLI);
+                new SentinelConf(env.log(), access, file, directory),
+                env.random(),
+                env.clock().nanos() / NANOS_PER_MILLI);
         links = new SentinelLinks(loop, settings, this::machine);
-        scripts = new ScriptProcesses(directory, loop.tasks(), core.log(), this::machine);
+        scripts = new ScriptProcesses(directory, loop.tasks(), env.log(), this::machine);
     }
 
     private SentinelMachine machine() {
-        return machine.at(core.clock().nanos() / NANOS_PER_MILLI);
+        return machine.at(env.clock().nanos() / NANOS_PER_MILLI);
     }
 
     CommandTable commands() {
@@ -73,10 +76,10 @@ final class SentinelService implements EventLoopTask {
         try {
             file.removeTempFiles();
         } catch (IOException refused) {
-            core.log().warning("Can't remove temporary config files: " + PlainReason.of(refused));
+            env.log().warning("Can't remove temporary config files: " + PlainReason.of(refused));
         }
-        core.log().warning("Sentinel ID is " + machine.id());
-        core.log().notice("Ready to accept connections");
+        env.log().warning("Sentinel ID is " + machine.id());
+        env.log().notice("Ready to accept connections");
     }
 
     @Override
@@ -96,14 +99,14 @@ final class SentinelService implements EventLoopTask {
             case SentinelEffect.Disconnect(long connection) -> links.disconnect(connection);
             case SentinelEffect.Resolve(String host) -> links.resolve(host);
             case SentinelEffect.Announce(String event, String payload, boolean isWarning) -> {
-                core.log().log(isWarning ? NodeLog.Level.WARNING : NodeLog.Level.NOTICE, event + " " + payload);
-                core.pubSub().publish(Ascii.bytes(event), payload.getBytes(StandardCharsets.UTF_8));
+                env.log().log(isWarning ? NodeLog.Level.WARNING : NodeLog.Level.NOTICE, event + " " + payload);
+                pubSub.publish(Ascii.bytes(event), payload.getBytes(StandardCharsets.UTF_8));
             }
-            case SentinelEffect.LogMessage(String sentence) -> core.log().warning(sentence);
+            case SentinelEffect.LogMessage(String sentence) -> env.log().warning(sentence);
             case SentinelEffect.RunScript(long job, List<String> command) -> scripts.start(job, command);
             case SentinelEffect.KillScript(long job) -> scripts.kill(job);
             case SentinelEffect.Crash _ -> {
-                core.log().warning("Exiting to simulate a crash, as requested by SENTINEL SIMULATE-FAILURE");
+                env.log().warning("Exiting to simulate a crash, as requested by SENTINEL SIMULATE-FAILURE");
                 exit.halt(SIMULATED_CRASH);
             }
         }

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.NodeIdentity;
 
 import io.redisreplicaset.datanode.config.ConfigException;
 import io.redisreplicaset.datanode.config.Directive;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsService implements InfoSource {
     private static final long POLL_MILLIS = 500;
 
-    private final EngineCore core;
+    private final Settings nodeSettings; private final NodeLog log; private final NodeIdentity identity;
     private final MainEventLoop loop;
     private final TimedFileTask disk = new TimedFileTask();
 
@@ -37,8 +39,8 @@ final class TlsService implements InfoSource {
     private volatile boolean isWanted;
 
     /// @throws ConfigException the directives or their files can't be used
-    TlsService(EngineCore core, MainEventLoop loop) throws ConfigException {
-        this.core = core;
+    TlsService(Settings nodeSettings, NodeLog log, NodeIdentity identity, MainEventLoop loop) throws ConfigException {
+        this.nodeSettings = nodeSettings; this.log = log; this.identity = identity;
         this.loop = loop;
         load();
     }
@@ -50,8 +52,8 @@ final class TlsService implements InfoSource {
         }
         config.onChange(Directives.TLS_PORT, () -> {
             reload();
-            listeners.rebind(core.settings(), "Unable to listen on this port. Check server logs.");
-            SystemMemory.fitClients(core.settings(), core.log());
+            listeners.rebind(nodeSettings, "Unable to listen on this port. Check server logs.");
+            SystemMemory.fitClients(nodeSettings, log);
         });
     }
 
@@ -59,13 +61,13 @@ final class TlsService implements InfoSource {
         try {
             load();
         } catch (ConfigException refused) {
-            core.log().warning("Failed to configure TLS: " + refused.getMessage());
+            log.warning("Failed to configure TLS: " + refused.getMessage());
             throw new ConfigException("Unable to update TLS configuration. Check server logs.");
         }
     }
 
     private void load() throws ConfigException {
-        Settings settings = core.settings();
+        Settings settings = nodeSettings;
         requireOneSwitch(settings);
         if (TlsPolicy.isWanted(settings)) {
             TlsContext next = read(new TlsOptions(settings));
@@ -131,13 +133,13 @@ final class TlsService implements InfoSource {
             case TlsReloader.PollResult.Nothing _ -> {}
             case TlsReloader.PollResult.Renewed _ -> loop.tasks().execute(this::publish);
             case TlsReloader.PollResult.Unusable(String why) ->
-                core.log().warning("The changed TLS files can't be used, so the previous ones stay active: " + why);
+                log.warning("The changed TLS files can't be used, so the previous ones stay active: " + why);
         }
     }
 
     private void publish() {
         if (renewal == null || !isWanted) {
-            core.certificates(Certificates.NONE);
+            identity.certificates(Certificates.NONE);
             return;
         }
         TlsContext context = renewal.active();
@@ -145,9 +147,9 @@ final class TlsService implements InfoSource {
                 context.fingerprint(),
                 context.authorityFingerprints(),
                 context.expiry().getEpochSecond());
-        if (!now.equals(core.certificates())) {
-            core.certificates(now);
-            core.log()
+        if (!now.equals(identity.certificates())) {
+            identity.certificates(now);
+            log
                     .notice("TLS certificate " + now.own() + " is active, valid until " + context.expiry()
                             + "; trusted authorities: " + now.authorities().size());
         }
@@ -156,8 +158,8 @@ final class TlsService implements InfoSource {
     @Override
     public void describe(String section, InfoReport.Lines lines) {
         if (section.equals("server") && isWanted) {
-            lines.add("tls_certificate_sha256", core.certificates().own())
-                    .add("tls_certificate_expiry", core.certificates().expiryUnixSeconds());
+            lines.add("tls_certificate_sha256", identity.certificates().own())
+                    .add("tls_certificate_expiry", identity.certificates().expiryUnixSeconds());
         }
     }
 }

@@ -30,12 +30,12 @@ final class BlockingKeysTest {
 
     private BlockReason.ForKeys wait(int database, String... names) {
         List<KeyBytes> keys = Arrays.stream(names).map(BlockingKeysTest::key).toList();
-        QueryBufferBudget room = node.core.clients().queryBufferBudget();
+        QueryBufferBudget room = node.core.clientState().clients().queryBufferBudget();
         return new BlockReason.ForKeys(Request.of("BLPOP"), room, database, keys, Long.MAX_VALUE, false);
     }
 
     private void touch(int database, String name) {
-        Database touched = node.core.keyspace().database(database);
+        Database touched = node.core.dataset().keyspace().database(database);
         byte[] padded = ("<" + name + ">").getBytes(StandardCharsets.UTF_8);
         waits.touched(touched, padded, 1, padded.length - 2);
     }
@@ -94,7 +94,7 @@ final class BlockingKeysTest {
         waits.add(first, wait(0, "a", "b"));
         waits.add(second, wait(1, "c"));
 
-        waits.replaced(node.core.keyspace().database(0));
+        waits.replaced(node.core.dataset().keyspace().database(0));
 
         assertThat(changed()).containsExactlyInAnyOrder(new DatabaseKey(0, key("a")), new DatabaseKey(0, key("b")));
     }

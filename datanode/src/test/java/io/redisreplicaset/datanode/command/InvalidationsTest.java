@@ -40,7 +40,7 @@ final class InvalidationsTest {
         writer.send("SET k 1 EX 1000");
         writer.send("SET big " + "x".repeat(1000));
         reader.send("GET k");
-        writer.send("CONFIG SET maxmemory " + (node.core.memoryUse().usedBytes() - 1));
+        writer.send("CONFIG SET maxmemory " + (node.core.memoryLimits().use().usedBytes() - 1));
 
         assertThat(reader.send("EXISTS big")).isEqualTo(">[\"invalidate\", [\"k\"]]\n:1");
     }
@@ -105,7 +105,7 @@ final class InvalidationsTest {
 
     @Test
     void a_client_that_is_gone_leaves_nothing_behind() {
-        long takenBefore = node.core.clients().queryBufferBudget().takenBytes();
+        long takenBefore = node.core.clientState().clients().queryBufferBudget().takenBytes();
         ClientUnderTest other = node.client();
         other.send("CLIENT TRACKING ON BCAST PREFIX a PREFIX b");
         assertThat(writer.send("INFO stats")).contains("tracking_total_prefixes:2");
@@ -115,6 +115,6 @@ final class InvalidationsTest {
 
         assertThat(writer.send("INFO stats")).contains("tracking_total_prefixes:0");
         assertThat(writer.send("INFO clients")).contains("tracking_clients:1");
-        assertThat(node.core.clients().queryBufferBudget().takenBytes()).isEqualTo(takenBefore);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(takenBefore);
     }
 }

@@ -143,17 +143,17 @@ final class PropagationTest {
     @Test
     void moves_what_a_client_waits_for_only_with_what_it_changed() {
         client.send("SET a 1");
-        long afterWrite = node.core.stream().offset();
+        long afterWrite = node.core.writePath().stream().offset();
         node.client().send("SET b 1");
 
         client.send("GET b");
         assertThat(client.client().lastWriteOffset()).isEqualTo(afterWrite);
         client.send("FLUSHALL");
         assertThat(client.client().lastWriteOffset())
-                .isEqualTo(node.core.stream().offset());
+                .isEqualTo(node.core.writePath().stream().offset());
         client.send("PUBLISH c m");
         assertThat(client.client().lastWriteOffset())
-                .isEqualTo(node.core.stream().offset());
+                .isEqualTo(node.core.writePath().stream().offset());
     }
 
     @Test

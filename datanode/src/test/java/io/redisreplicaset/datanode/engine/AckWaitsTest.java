@@ -31,7 +31,7 @@ final class AckWaitsTest {
         ClientUnderTest forTwo = waiting("WAIT 2 0");
         ClientUnderTest early = node.client();
         early.send("INCR a");
-        node.surroundings.ackedOffset = node.core.stream().offset();
+        node.surroundings.ackedOffset = node.core.writePath().stream().offset();
         ClientUnderTest late = waiting("WAIT 1 0");
         early.send("WAIT 1 0");
 

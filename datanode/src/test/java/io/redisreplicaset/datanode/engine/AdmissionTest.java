@@ -79,7 +79,7 @@ final class AdmissionTest {
         wantReplicas();
         node.surroundings.failedToSave = true;
         node.surroundings.hidesStaleData = true;
-        node.core.loading(true);
+        node.core.dataset().state().beginLoading();
 
         assertThat(client.send("SET a 1")).isEqualTo(MISCONF);
         node.surroundings.failedToSave = false;
@@ -90,7 +90,7 @@ final class AdmissionTest {
         assertThat(client.send("SET a 1")).isEqualTo(MASTERDOWN);
         node.surroundings.hidesStaleData = false;
         assertThat(client.send("SET a 1")).isEqualTo(LOADING);
-        node.core.loading(false);
+        node.core.dataset().state().endLoading();
         assertThat(client.send("SET a 1")).isEqualTo("+OK");
     }
 
@@ -212,7 +212,7 @@ final class AdmissionTest {
 
     @Test
     void a_node_that_loads_still_speaks_of_itself() {
-        node.core.loading(true);
+        node.core.dataset().state().beginLoading();
 
         assertThat(client.send("GET a")).isEqualTo(LOADING);
         assertThat(client.send("PING")).isEqualTo(LOADING);
@@ -253,7 +253,7 @@ final class AdmissionTest {
     @Test
     void a_transaction_begun_before_a_load_waits_for_nobody() {
         client.sendTogether("MULTI", "GET a");
-        node.core.loading(true);
+        node.core.dataset().state().beginLoading();
 
         assertThat(client.send("EXEC"))
                 .isEqualTo("-EXECABORT Transaction discarded because of: " + LOADING.substring(1));
@@ -293,7 +293,7 @@ final class AdmissionTest {
         }
 
         assertThat(node.surroundings.asked).isEmpty();
-        assertThat(node.core.stats().errorReplies()).isEqualTo(10);
+        assertThat(node.core.diagnostics().stats().errorReplies()).isEqualTo(10);
         assertThat(client.send("CONFIG GET hz")).isEqualTo("[\"hz\", \"10\"]");
     }
 
@@ -349,7 +349,7 @@ final class AdmissionTest {
 
     @Test
     void serves_data_but_changes_no_role_and_no_file_while_a_snapshot_is_loaded_beside_them() {
-        node.core.loadProgress().reached(0);
+        node.core.dataset().loadProgress().reached(0);
 
         assertThat(client.send("GET key")).isEqualTo("nil");
         assertThat(client.send("REPLICAOF NO ONE")).startsWith("-LOADING");
@@ -358,9 +358,9 @@ final class AdmissionTest {
     }
 
     private void loadBriefly() {
-        node.core.loading(true);
-        node.core.loadProgress().reached(0);
-        node.core.loadProgress().brief(true);
+        node.core.dataset().state().beginLoading();
+        node.core.dataset().loadProgress().reached(0);
+        node.core.dataset().loadProgress().brief(true);
     }
 
     @Test
@@ -374,9 +374,9 @@ final class AdmissionTest {
         node.turn();
         assertThat(client.received()).isEmpty();
 
-        node.core.loading(false);
-        node.core.loadProgress().finish();
-        node.core.loadProgress().brief(false);
+        node.core.dataset().state().endLoading();
+        node.core.dataset().loadProgress().finish();
+        node.core.dataset().loadProgress().brief(false);
         node.turn();
         assertThat(client.received()).isEqualTo("nil");
         assertThat(sentinel.received()).isEqualTo("+QUEUED");
@@ -387,7 +387,7 @@ final class AdmissionTest {
         loadBriefly();
         assertThat(client.send("GET key")).isEmpty();
 
-        node.core.loadProgress().brief(false);
+        node.core.dataset().loadProgress().brief(false);
         node.turn();
 
         assertThat(client.received()).isEqualTo(LOADING);

@@ -275,7 +275,7 @@ final class BlockedClientsTest {
 
     @Test
     void each_key_that_a_client_waits_for_counts_until_the_wait_is_over() {
-        var room = node.core.clients().queryBufferBudget();
+        var room = node.core.clientState().clients().queryBufferBudget();
         ClientUnderTest waiter = node.client();
         long before = room.takenBytes();
 

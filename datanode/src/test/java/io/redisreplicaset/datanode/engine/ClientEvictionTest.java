@@ -30,7 +30,7 @@ final class ClientEvictionTest {
         assertThat(clients).extracting(ClientUnderTest::isGone).containsExactly(false, false, true, false);
         assertThat(other.send("INFO stats")).contains("evicted_clients:1");
         assertThat(node.logged).anyMatch(line -> line.startsWith("Evicting client: id="));
-        assertThat(node.core.clients().size()).isEqualTo(4);
+        assertThat(node.core.clientState().clients().size()).isEqualTo(4);
     }
 
     @Test
@@ -94,11 +94,11 @@ final class ClientEvictionTest {
 
     @Test
     void what_clients_take_is_a_part_of_the_memory_that_is_used() {
-        long before = node.core.memoryUse().usedBytes();
+        long before = node.core.memoryLimits().use().usedBytes();
         ClientUnderTest client = withInput(MB);
 
-        assertThat(node.core.memoryUse().usedBytes()).isEqualTo(before + MB);
+        assertThat(node.core.memoryLimits().use().usedBytes()).isEqualTo(before + MB);
         client.disconnect();
-        assertThat(node.core.memoryUse().usedBytes()).isEqualTo(before);
+        assertThat(node.core.memoryLimits().use().usedBytes()).isEqualTo(before);
     }
 }

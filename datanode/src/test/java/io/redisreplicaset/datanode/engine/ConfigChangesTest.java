@@ -25,7 +25,7 @@ final class ConfigChangesTest {
     }
 
     private String value(io.redisreplicaset.datanode.config.Directive<?> directive) {
-        return node.core.settings().render(directive);
+        return node.core.env().settings().render(directive);
     }
 
     @Test
@@ -83,7 +83,7 @@ final class ConfigChangesTest {
     void take_everything_back_where_a_reaction_fails() {
         node.config.onChange(Directives.HZ, () -> reactions.add("hz " + value(Directives.HZ)));
         node.config.onChange(Directives.TIMEOUT_SECONDS, () -> {
-            if (node.core.settings().whole(Directives.TIMEOUT_SECONDS) == 5) {
+            if (node.core.env().settings().whole(Directives.TIMEOUT_SECONDS) == 5) {
                 throw new ConfigException("not today");
             }
             reactions.add("timeout " + value(Directives.TIMEOUT_SECONDS));
@@ -153,7 +153,7 @@ final class ConfigChangesTest {
         client.send("AUTH secret");
         client.send("HSET a f 1 g 2");
         assertThat(client.send("OBJECT ENCODING a")).isEqualTo("\"hashtable\"");
-        assertThat(strict.core.latency().isOn()).isTrue();
+        assertThat(strict.core.diagnostics().latency().isOn()).isTrue();
     }
 
     @Test
@@ -177,7 +177,7 @@ final class ConfigChangesTest {
 
         EngineUnderTest open = new EngineUnderTest("enable-protected-configs yes");
         open.config.set(List.of("dir", "/tmp"), true);
-        assertThat(open.core.settings().get(Directives.DIR)).isEqualTo("/tmp");
+        assertThat(open.core.env().settings().get(Directives.DIR)).isEqualTo("/tmp");
     }
 
     @Test
@@ -185,7 +185,7 @@ final class ConfigChangesTest {
         ClientUnderTest client = node.client();
 
         set("repl-backlog-size", "1mb", "replicaset-quorum-timeout", "100");
-        assertThat(node.core.stream().capacityBytes()).isEqualTo(1024 * 1024);
+        assertThat(node.core.writePath().stream().capacityBytes()).isEqualTo(1024 * 1024);
         set("notify-keyspace-events", "K$");
         client.send("SUBSCRIBE __keyspace@0__:a");
         node.client().send("SET a 1");
@@ -197,7 +197,7 @@ final class ConfigChangesTest {
         set("repl-backlog-size", "1");
 
         assertThat(value(Directives.REPL_BACKLOG_BYTES)).isEqualTo("16384");
-        assertThat(node.core.stream().capacityBytes()).isEqualTo(16_384);
+        assertThat(node.core.writePath().stream().capacityBytes()).isEqualTo(16_384);
     }
 
     @Test

@@ -30,7 +30,7 @@ final class ConnectionLimitTest {
         assertThat(second.isRefused()).isTrue();
         assertThat(second.received()).isEqualTo("-ERR max number of clients reached");
         assertThat(second.connection.closesAfterFlush).isTrue();
-        assertThat(small.core.stats().connectionsRejected).isEqualTo(1);
+        assertThat(small.core.diagnostics().stats().connectionsRejected).isEqualTo(1);
         first.disconnect();
         assertThat(small.client().isRefused()).isFalse();
     }
@@ -51,7 +51,7 @@ final class ConnectionLimitTest {
         assertThat(mute.received()).isEqualTo("-ERR max number of clients reached");
         assertThat(mute.connection.closesAfterFlush).isTrue();
         assertThat(peer.connection.closesAfterFlush).isFalse();
-        assertThat(small.core.stats().connectionsRejected).isEqualTo(2);
+        assertThat(small.core.diagnostics().stats().connectionsRejected).isEqualTo(2);
     }
 
     @Test

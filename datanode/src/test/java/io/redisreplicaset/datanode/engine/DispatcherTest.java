@@ -22,7 +22,7 @@ final class DispatcherTest {
     @Test
     void an_empty_request_is_answered_by_nothing() {
         assertThat(client.send(new byte[0][])).isEmpty();
-        assertThat(node.core.stats().commandsProcessed).isZero();
+        assertThat(node.core.diagnostics().stats().commandsProcessed).isZero();
     }
 
     @Test
@@ -59,9 +59,9 @@ final class DispatcherTest {
         assertThat(spec("incr").stats().calls()).isEqualTo(2);
         assertThat(spec("incr").stats().failedCalls()).isEqualTo(1);
         assertThat(spec("incr").stats().rejectedCalls()).isEqualTo(1);
-        assertThat(node.core.stats().errorReplies()).isEqualTo(3);
+        assertThat(node.core.diagnostics().stats().errorReplies()).isEqualTo(3);
         // CONFIG RESETSTAT itself is counted after the reset.
-        assertThat(node.core.stats().commandsProcessed).isEqualTo(3);
+        assertThat(node.core.diagnostics().stats().commandsProcessed).isEqualTo(3);
     }
 
     @Test
@@ -75,12 +75,12 @@ final class DispatcherTest {
     @Test
     void changes_are_counted_for_save_points_once() {
         client.send("MSET a 1 b 2");
-        assertThat(node.core.stats().dirty).isEqualTo(2);
+        assertThat(node.core.diagnostics().stats().dirty).isEqualTo(2);
         client.sendTogether("MULTI", "SET a 1", "DEL a b", "EXEC");
-        assertThat(node.core.stats().dirty).isEqualTo(5);
+        assertThat(node.core.diagnostics().stats().dirty).isEqualTo(5);
         client.send("FLUSHALL");
         client.send("PUBLISH c m");
-        assertThat(node.core.stats().dirty).isEqualTo(5);
+        assertThat(node.core.diagnostics().stats().dirty).isEqualTo(5);
     }
 
     @Test

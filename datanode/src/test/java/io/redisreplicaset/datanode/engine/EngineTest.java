@@ -52,11 +52,11 @@ final class EngineTest {
     @Test
     void replies_are_counted_however_they_leave() {
         client.send("SET large " + "x".repeat(700_000));
-        long before = node.core.stats().netOutputBytes;
+        long before = node.core.diagnostics().stats().netOutputBytes;
 
         String replies = client.sendTogether("GET large", "GET large", "PING");
 
-        assertThat(node.core.stats().netOutputBytes - before).isEqualTo(2 * 700_011L + 7);
+        assertThat(node.core.diagnostics().stats().netOutputBytes - before).isEqualTo(2 * 700_011L + 7);
         assertThat(replies).endsWith("+PONG");
     }
 
@@ -118,7 +118,7 @@ final class EngineTest {
         node.pass(1000);
 
         assertThat(node.stored(0)).isZero();
-        assertThat(node.core.clients().size()).isEqualTo(1);
+        assertThat(node.core.clientState().clients().size()).isEqualTo(1);
         assertThat(node.surroundings.asked).contains("client gone");
     }
 
@@ -281,14 +281,14 @@ final class EngineTest {
 
     @Test
     void who_waits_behind_a_reply_that_is_held_hears_nothing_before_it() {
-        node.core.replyGate().on(true);
+        node.core.writePath().replyGate().on(true);
         client.sendTogether("SET a 1", "WAIT 1 0");
 
         node.engine.endWaits("UNBLOCKED somebody else is the master");
 
         assertThat(client.received()).isEmpty();
         assertThat(client.connection.isClosed).isTrue();
-        assertThat(node.core.heldReplies()).isZero();
+        assertThat(node.core.writePath().replyGate().heldReplies()).isZero();
     }
 
     @Test
@@ -321,8 +321,8 @@ final class EngineTest {
 
     @Test
     void every_run_has_an_id_of_its_own() {
-        assertThat(node.core.runId()).matches("[0-9a-f]{40}");
-        assertThat(new EngineUnderTest(new java.util.Random(2)).core.runId()).isNotEqualTo(node.core.runId());
+        assertThat(node.core.diagnostics().identity().runId()).matches("[0-9a-f]{40}");
+        assertThat(new EngineUnderTest(new java.util.Random(2)).core.diagnostics().identity().runId()).isNotEqualTo(node.core.diagnostics().identity().runId());
     }
 
     @Test

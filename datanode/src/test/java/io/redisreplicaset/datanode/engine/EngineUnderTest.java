@@ -81,12 +81,12 @@ public final class EngineUnderTest {
         surroundings.isMember = isMember;
         config = inForce(core, surroundings.file);
         if (maxReplyBytes < Integer.MAX_VALUE) {
-            core.memoryUse().bufferLimits(new BufferLimits(3L * maxReplyBytes, 1 << 20));
+            core.memoryLimits().use().bufferLimits(new BufferLimits(3L * maxReplyBytes, 1 << 20));
         }
         if (isMember) {
             config.belongsToSet();
         }
-        core.propagation().closedWhile(() -> surroundings.isReplica);
+        core.writePath().propagation().closedWhile(() -> surroundings.isReplica);
         EnginePorts fakes = new EnginePorts(
                 surroundings.replication,
                 surroundings.snapshots,
@@ -99,8 +99,8 @@ public final class EngineUnderTest {
                 List.of(), Optional.empty());
         Client nobody = new Client(0, new FakeConnection("?:0"), clock.unixMillis());
         engine = new Engine(core, commands, wiring.parts(core, fakes), nobody);
-        core.stream().enableBacklog();
-        cursor = core.stream().cursorAt(1);
+        core.writePath().stream().enableBacklog();
+        cursor = core.writePath().stream().cursorAt(1);
     }
 
     /// Creates an engine with a small heap, which limits a reply to `max` bytes (at least 16 KiB).
@@ -132,7 +132,7 @@ public final class EngineUnderTest {
 
     private EngineUnderTest forgetHistory() {
         cursor.close();
-        core.stream().disableBacklog();
+        core.writePath().stream().disableBacklog();
         return this;
     }
 
@@ -252,11 +252,11 @@ public final class EngineUnderTest {
 
     /// The digest of the data set, as DEBUG DIGEST returns it.
     public String digest() {
-        return DatasetDigest.ofAll(core.keyspace().reader());
+        return DatasetDigest.ofAll(core.dataset().keyspace().reader());
     }
 
     /// The number of keys that are in a database, expired or not.
     public long stored(int database) {
-        return core.keyspace().database(database).size();
+        return core.dataset().keyspace().database(database).size();
     }
 }

@@ -19,11 +19,11 @@ final class EvictionTest {
 
     private void limit(String policy, long moreBytes) {
         client.send("CONFIG SET maxmemory-policy " + policy);
-        client.send("CONFIG SET maxmemory " + (node.core.memoryUse().usedBytes() + moreBytes));
+        client.send("CONFIG SET maxmemory " + (node.core.memoryLimits().use().usedBytes() + moreBytes));
     }
 
     private void fitBudgetToMaxmemory() {
-        node.core.memoryUse().budget(MemoryBudget.ofStore(node.core.memoryUse().maxBytes() / 3 * 4 + 8));
+        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(node.core.memoryLimits().use().maxBytes() / 3 * 4 + 8));
     }
 
     private void fill(int from, int to) {
@@ -77,8 +77,8 @@ final class EvictionTest {
 
         fill(0, 3_000);
 
-        assertThat(node.core.memoryUse().usedBytes())
-                .isLessThan(node.core.memoryUse().maxBytes() + 20_000); // one value, and one block of the backlog
+        assertThat(node.core.memoryLimits().use().usedBytes())
+                .isLessThan(node.core.memoryLimits().use().maxBytes() + 20_000); // one value, and one block of the backlog
         assertThat(node.stored(0)).isBetween(800L, 1_100L);
         assertThat(client.send("INFO stats")).contains("evicted_keys:" + (3_000 - node.stored(0)));
     }
@@ -206,8 +206,8 @@ final class EvictionTest {
         while (client.send("SET large:" + stored + " " + "x".repeat(1000)).equals("+OK")) {
             stored++;
         }
-        assertThat(node.core.memoryUse().usedBytes())
-                .isLessThan(node.core.memoryUse().maxBytes() / 10 * 9);
+        assertThat(node.core.memoryLimits().use().usedBytes())
+                .isLessThan(node.core.memoryLimits().use().maxBytes() / 10 * 9);
 
         node.pass(1000);
         node.pass(1000);
@@ -219,7 +219,7 @@ final class EvictionTest {
     void a_snapshot_gives_way_before_a_write_is_refused_for_what_it_holds() {
         limit("allkeys-lru", 8 << 20);
         fitBudgetToMaxmemory();
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         fill(0, 4_000);
         // A copy-on-write budget granted while the data set is small. The data set then grows.
         memory.beginSnapshot(8 << 20);
@@ -266,7 +266,7 @@ final class EvictionTest {
             node.turn();
         }
 
-        assertThat(node.core.memoryUse().isOverLimit()).isFalse();
+        assertThat(node.core.memoryLimits().use().isOverLimit()).isFalse();
         assertThat(node.engine.maySleepNanos()).isPositive();
     }
 
@@ -364,16 +364,16 @@ final class EvictionTest {
         fill(0, 4_000);
         limit("noeviction", -3_000_000);
         fitBudgetToMaxmemory();
-        node.core.keyspace().memory().beginSnapshot(8 << 20);
+        node.core.dataset().keyspace().memory().beginSnapshot(8 << 20);
 
         assertThat(client.send("SET new value")).isEqualTo(OOM);
 
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isTrue();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isTrue();
     }
 
     @Test
     void the_ceiling_of_the_memory_holds_for_clients_and_not_for_what_an_upstream_has_accepted() {
-        node.core.memoryUse().budget(new MemoryBudget(1 << 30, true, 1 << 30, 1 << 30, 0, 1 << 20, 1 << 20));
+        node.core.memoryLimits().use().budget(new MemoryBudget(1 << 30, true, 1 << 30, 1 << 30, 0, 1 << 20, 1 << 20));
 
         node.fromUpstream("SET", "theirs", "1");
 
@@ -383,11 +383,11 @@ final class EvictionTest {
 
     @Test
     void a_snapshot_gives_way_below_the_ceiling_too() {
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         fill(0, 2_000);
         memory.beginSnapshot(8 << 20);
         long usable = memory.takenBytes() + 1_000_000;
-        node.core.memoryUse().budget(new MemoryBudget(usable, true, usable, usable, usable, 8 << 20, 8 << 20));
+        node.core.memoryLimits().use().budget(new MemoryBudget(usable, true, usable, usable, usable, 8 << 20, 8 << 20));
 
         for (int i = 0; i < 2_000; i++) {
             assertThat(client.send("SET key:" + i + " " + "y".repeat(1000))).isEqualTo("+OK");

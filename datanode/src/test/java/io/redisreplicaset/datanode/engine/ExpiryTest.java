@@ -50,8 +50,8 @@ final class ExpiryTest {
 
         assertThat(node.history()).containsExactly("MULTI", "DEL a", "DEL b", "EXEC");
         assertThat(node.stored(0)).isZero();
-        assertThat(node.core.stats().expiredKeys).isEqualTo(2);
-        assertThat(node.core.stats().keyspaceMisses).isEqualTo(2);
+        assertThat(node.core.diagnostics().stats().expiredKeys).isEqualTo(2);
+        assertThat(node.core.diagnostics().stats().keyspaceMisses).isEqualTo(2);
     }
 
     @Test
@@ -166,7 +166,7 @@ final class ExpiryTest {
 
     @Test
     void a_sweep_finds_them_behind_those_that_went_while_a_snapshot_runs() {
-        node.core.keyspace().memory().beginSnapshot(Long.MAX_VALUE);
+        node.core.dataset().keyspace().memory().beginSnapshot(Long.MAX_VALUE);
         for (int i = 0; i < 3; i++) {
             manyExpiring(100);
             expiring("living" + i, 1_000_000);
@@ -345,7 +345,7 @@ final class ExpiryTest {
 
         node.fromUpstream(upstream, "GET", "a");
 
-        assertThat(node.core.stats().keyspaceHits).isEqualTo(1);
+        assertThat(node.core.diagnostics().stats().keyspaceHits).isEqualTo(1);
     }
 
     @Test
@@ -370,9 +370,9 @@ final class ExpiryTest {
         client.send("CONFIG RESETSTAT");
         List<Long> counts = new ArrayList<>();
         client.send(hit);
-        counts.add(node.core.stats().keyspaceHits);
+        counts.add(node.core.diagnostics().stats().keyspaceHits);
         client.send(miss);
-        counts.add(node.core.stats().keyspaceMisses);
+        counts.add(node.core.diagnostics().stats().keyspaceMisses);
         return counts;
     }
 }

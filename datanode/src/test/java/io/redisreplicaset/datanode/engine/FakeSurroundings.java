@@ -79,12 +79,12 @@ public final class FakeSurroundings {
     final ServerState circumstances = new ServerState() {
         @Override
         public boolean isLoading() {
-            return core.isLoading();
+            return core.dataset().state().isLoading();
         }
 
         @Override
         public boolean isLoadingSnapshot() {
-            return core.loadProgress().isUnderWay();
+            return core.dataset().loadProgress().isUnderWay();
         }
 
         @Override
@@ -94,7 +94,7 @@ public final class FakeSurroundings {
 
         @Override
         public boolean replicaIsReadOnly() {
-            return core.settings().isOn(Directives.REPLICA_READ_ONLY);
+            return core.env().settings().isOn(Directives.REPLICA_READ_ONLY);
         }
 
         @Override
@@ -109,7 +109,7 @@ public final class FakeSurroundings {
 
         @Override
         public boolean lacksGoodReplicas() {
-            return core.settings().whole(Directives.MIN_REPLICAS_TO_WRITE) > replicasWithEverything;
+            return core.env().settings().whole(Directives.MIN_REPLICAS_TO_WRITE) > replicasWithEverything;
         }
 
         @Override
@@ -213,7 +213,7 @@ public final class FakeSurroundings {
 
         @Override
         public long offset() {
-            return core.stream().offset();
+            return core.writePath().stream().offset();
         }
 
         @Override

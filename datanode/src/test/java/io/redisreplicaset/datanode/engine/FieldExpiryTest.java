@@ -78,7 +78,7 @@ final class FieldExpiryTest {
         node.pass(101);
 
         assertThat(node.history()).containsExactly("HDEL h a");
-        assertThat(node.core.keyspace().hasFieldTtls()).isFalse();
+        assertThat(node.core.dataset().keyspace().hasFieldTtls()).isFalse();
     }
 
     @Test
@@ -106,7 +106,7 @@ final class FieldExpiryTest {
         assertThat(client.send("HRANDFIELD many")).isEqualTo("\"stays\"");
         assertThat(client.send("HEXISTS many f999")).isEqualTo(":0");
         node.turn();
-        assertThat(node.core.keyspace().hasFieldTtls()).isFalse();
+        assertThat(node.core.dataset().keyspace().hasFieldTtls()).isFalse();
         assertThat(client.send("HLEN many")).isEqualTo(":1");
     }
 
@@ -243,7 +243,7 @@ final class FieldExpiryTest {
         node.pass(101);
 
         assertThat(node.history()).contains("HDEL renamed a", "HDEL copy a");
-        assertThat(node.core.keyspace().hasFieldTtls()).isFalse();
+        assertThat(node.core.dataset().keyspace().hasFieldTtls()).isFalse();
     }
 
     @Test

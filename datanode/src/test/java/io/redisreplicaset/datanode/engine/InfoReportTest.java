@@ -80,7 +80,7 @@ final class InfoReportTest {
                 .contains(
                         "redis_version:7.0.15",
                         "redis_mode:standalone",
-                        "run_id:" + node.core.runId(),
+                        "run_id:" + node.core.diagnostics().identity().runId(),
                         "tcp_port:6379",
                         "uptime_in_seconds:90000",
                         "uptime_in_days:1",
@@ -149,8 +149,8 @@ final class InfoReportTest {
     @Test
     void tells_of_each_part_of_the_process_how_much_memory_it_may_have() {
         long megabyte = 1L << 20;
-        node.core.memoryUse().bufferLimits(new BufferLimits(50 * megabyte, 40 * megabyte));
-        node.core.memoryUse().budget(MemoryBudget.ofContainer(256 * megabyte));
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(50 * megabyte, 40 * megabyte));
+        node.core.memoryLimits().use().budget(MemoryBudget.ofContainer(256 * megabyte));
 
         assertThat(lines("memory"))
                 .contains(
@@ -182,14 +182,14 @@ final class InfoReportTest {
 
     @Test
     void tells_the_budget_that_the_running_snapshot_began_with_and_what_it_holds() {
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         int piece = memory.allocate(1 << 20);
         memory.beginSnapshot(5_000_000);
         memory.free(piece);
         assertThat(lines("memory")).contains("mem_snapshot_budget:5000000", "mem_held_by_snapshot:" + (1 << 20));
 
         memory.endSnapshot();
-        long next = node.core.memoryUse().snapshotBudget();
+        long next = node.core.memoryLimits().use().snapshotBudget();
         assertThat(lines("memory")).contains("mem_snapshot_budget:" + next, "mem_held_by_snapshot:0");
     }
 

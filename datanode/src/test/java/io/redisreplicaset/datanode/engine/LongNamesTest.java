@@ -16,7 +16,7 @@ final class LongNamesTest {
 
     @BeforeEach
     void smallHeap() {
-        node.core.memoryUse().bufferLimits(new BufferLimits(4 << 20, 4 << 20));
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(4 << 20, 4 << 20));
     }
 
     private void givenExpiredFields(int count, String name) {

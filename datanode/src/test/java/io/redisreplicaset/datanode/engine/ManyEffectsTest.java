@@ -18,8 +18,8 @@ final class ManyEffectsTest {
         for (int i = 1; i <= count; i++) {
             client.send(request.apply(i));
         }
-        node.core.memoryUse().bufferLimits(new BufferLimits(HEAP_BYTES, HEAP_BYTES));
-        offsetBefore = node.core.stream().offset();
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(HEAP_BYTES, HEAP_BYTES));
+        offsetBefore = node.core.writePath().stream().offset();
     }
 
     private void givenStream() {
@@ -36,7 +36,7 @@ final class ManyEffectsTest {
     }
 
     private void assertLittleWasToldAndAllOfIt() {
-        assertThat(node.core.stream().offset() - offsetBefore).isBetween(1L, HEAP_BYTES / 4L);
+        assertThat(node.core.writePath().stream().offset() - offsetBefore).isBetween(1L, HEAP_BYTES / 4L);
         assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 

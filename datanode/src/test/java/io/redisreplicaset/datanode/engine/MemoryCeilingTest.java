@@ -23,12 +23,12 @@ final class MemoryCeilingTest {
 
     @BeforeEach
     void smallPod() {
-        node.core.memoryUse().budget(POD);
+        node.core.memoryLimits().use().budget(POD);
         client.send("SETRANGE v1 1000000 x");
     }
 
     private void assertWithinThePodAndReplicated() {
-        assertThat(node.core.keyspace().memory().takenBytes()).isLessThan(20 * MB);
+        assertThat(node.core.dataset().keyspace().memory().takenBytes()).isLessThan(20 * MB);
         assertThat(node.replica().digest()).isEqualTo(node.digest());
     }
 
@@ -58,7 +58,7 @@ final class MemoryCeilingTest {
         client.send("RPUSH l" + " 1".repeat(25));
 
         assertThat(client.send("SORT l GET v* STORE sorted")).contains(REFUSAL);
-        assertThat(node.core.keyspace().memory().usedBytes()).isLessThan(2 * MB);
+        assertThat(node.core.dataset().keyspace().memory().usedBytes()).isLessThan(2 * MB);
     }
 
     @Test
@@ -95,10 +95,10 @@ final class MemoryCeilingTest {
         for (int i = 0; i < 75; i++) {
             client.send("GEOADD", "places", "1", "1", i + "x".repeat(130_000));
         }
-        long usedBytes = node.core.keyspace().memory().usedBytes();
+        long usedBytes = node.core.dataset().keyspace().memory().usedBytes();
 
         assertThat(client.send(command)).startsWith("-OOM").doesNotContain("maxmemory");
-        assertThat(node.core.keyspace().memory().usedBytes()).isEqualTo(usedBytes);
+        assertThat(node.core.dataset().keyspace().memory().usedBytes()).isEqualTo(usedBytes);
     }
 
     @Test
@@ -118,7 +118,7 @@ final class MemoryCeilingTest {
             node.fromUpstream("COPY", "v1", "key" + i);
         }
 
-        assertThat(node.core.keyspace().memory().takenBytes()).isLessThanOrEqualTo(32 * MB);
+        assertThat(node.core.dataset().keyspace().memory().takenBytes()).isLessThanOrEqualTo(32 * MB);
     }
 
     @Test

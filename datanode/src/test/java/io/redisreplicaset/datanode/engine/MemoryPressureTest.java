@@ -13,7 +13,7 @@ final class MemoryPressureTest {
     private static final int MIB = 1 << 20;
 
     private final EngineUnderTest node = new EngineUnderTest();
-    private final Memory memory = node.core.keyspace().memory();
+    private final Memory memory = node.core.dataset().keyspace().memory();
     private final ClientUnderTest writer = node.client();
     private final ClientUnderTest large = node.client();
     private final ClientUnderTest small = node.client();
@@ -24,8 +24,8 @@ final class MemoryPressureTest {
 
     @BeforeEach
     void budgetOf100Mib() {
-        node.core.memoryUse().budget(MemoryBudget.ofStore(100L * MIB));
-        node.core.memoryUse().process(new ProcessMemory() {
+        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(100L * MIB));
+        node.core.memoryLimits().use().process(new ProcessMemory() {
             @Override
             public long usedBytes() {
                 return liveBytes
@@ -42,7 +42,7 @@ final class MemoryPressureTest {
                 forcedCollections += isForced ? 1 : 0;
             }
         });
-        node.core.pressure().dropsReplicasBy(() -> {
+        node.core.memoryLimits().pressure().dropsReplicasBy(() -> {
             boolean hadOne = replicaBytes > 0;
             replicaBytes = 0;
             return hadOne;
@@ -78,10 +78,10 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         large.connection.inputBytes = 24 * MIB;
 
-        assertThat(node.core.pressure().allocateArgument(20 * MIB, 0)).isNull();
+        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNull();
         assertThat(large.isGone()).isFalse();
 
-        assertThat(node.core.pressure().allocateForStream(20 * MIB)).isNotNull();
+        assertThat(node.core.memoryLimits().pressure().allocateForStream(20 * MIB)).isNotNull();
         assertThat(large.isGone()).isTrue();
     }
 
@@ -90,16 +90,16 @@ final class MemoryPressureTest {
         liveBytes = 60 * MIB;
         large.connection.pendingBytes = 24 * MIB;
 
-        assertThat(node.core.pressure().allocateArgument(20 * MIB, 0)).isNotNull();
+        assertThat(node.core.memoryLimits().pressure().allocateArgument(20 * MIB, 0)).isNotNull();
         assertThat(large.isGone()).isTrue();
     }
 
     @Test
     void a_pipeline_of_refused_replies_forces_one_garbage_collection() {
         liveBytes = 94 * MIB;
-        node.core.memoryUse().measure();
+        node.core.memoryLimits().use().measure();
         for (int i = 0; i < 100; i++) {
-            assertThat(node.core.pressure().reserve(2 * MIB)).isFalse();
+            assertThat(node.core.memoryLimits().pressure().reserve(2 * MIB)).isFalse();
         }
 
         assertThat(forcedCollections).isOne();
@@ -109,12 +109,12 @@ final class MemoryPressureTest {
     void a_large_request_ends_a_snapshot_but_not_its_retry() {
         liveBytes = 60 * MIB;
         holdInSnapshot(24 * MIB);
-        node.core.memoryUse().measure();
-        assertThat(node.core.pressure().reserve(20 * MIB)).isTrue();
+        node.core.memoryLimits().use().measure();
+        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isTrue();
         assertThat(memory.hasSnapshot()).isFalse();
 
         holdInSnapshot(24 * MIB);
-        assertThat(node.core.pressure().reserve(20 * MIB)).isFalse();
+        assertThat(node.core.memoryLimits().pressure().reserve(20 * MIB)).isFalse();
         assertThat(memory.hasSnapshot()).isTrue();
     }
 
@@ -125,19 +125,19 @@ final class MemoryPressureTest {
         node.pass(100);
 
         assertThat(writer.send("SET a 1")).startsWith("-OOM");
-        assertThat(node.core.memoryUse().isFull()).isTrue();
+        assertThat(node.core.memoryLimits().use().isFull()).isTrue();
 
         liveBytes = 0;
         node.pass(100);
 
         assertThat(writer.send("SET a 1")).isEqualTo("+OK");
-        assertThat(node.core.memoryUse().isFull()).isFalse();
+        assertThat(node.core.memoryLimits().use().isFull()).isFalse();
     }
 
     @Test
     void writes_wait_for_a_snapshot_that_is_behind_while_reads_go_on() {
         holdInSnapshot(10 * MIB);
-        node.core.writeThrottle().allowCopyOnWrite(MIB, false);
+        node.core.memoryLimits().writeThrottle().allowCopyOnWrite(MIB, false);
 
         assertThat(writer.send("SET a 1")).isEmpty();
         assertThat(small.send("EXISTS a")).isEqualTo(":0");

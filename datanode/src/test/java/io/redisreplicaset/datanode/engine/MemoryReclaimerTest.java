@@ -11,7 +11,7 @@ final class MemoryReclaimerTest {
     @Test
     void freed_memory_goes_back_to_the_system_in_slices_though_no_command_follows() {
         EngineUnderTest node = new EngineUnderTest();
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         node.client().sendTogether("SETRANGE large " + 60 * MB + " x", "DEL large");
         assertThat(memory.residentBytes()).isGreaterThan(30 * MB);
 
@@ -24,8 +24,8 @@ final class MemoryReclaimerTest {
     @Test
     void free_pages_stay_for_the_images_of_a_snapshot_and_the_loop_sleeps_meanwhile() {
         EngineUnderTest node = new EngineUnderTest();
-        Memory memory = node.core.keyspace().memory();
-        MemoryReclaimer upkeep = new MemoryReclaimer(node.core);
+        Memory memory = node.core.dataset().keyspace().memory();
+        MemoryReclaimer upkeep = new MemoryReclaimer(node.core.env().clock(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().use());
         memory.free(memory.allocate(60 * MB));
 
         memory.beginSnapshot(MB);
@@ -46,44 +46,44 @@ final class MemoryReclaimerTest {
     @Test
     void compaction_rests_while_requests_come_and_then_goes_on() {
         EngineUnderTest node = new EngineUnderTest();
-        MemoryReclaimer upkeep = new MemoryReclaimer(node.core);
+        MemoryReclaimer upkeep = new MemoryReclaimer(node.core.env().clock(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().use());
         beginCompaction(node, "first");
         upkeep.endOfIteration();
-        assertThat(node.core.keyspace().isCompacting()).isFalse();
+        assertThat(node.core.dataset().keyspace().isCompacting()).isFalse();
 
         beginCompaction(node, "second");
-        long rest = upkeep.untilNextNanos(node.core.clock().nanos());
+        long rest = upkeep.untilNextNanos(node.core.env().clock().nanos());
         upkeep.endOfIteration();
         assertThat(rest).isBetween(1L, 4_000_000L);
-        assertThat(node.core.keyspace().isCompacting()).isTrue();
+        assertThat(node.core.dataset().keyspace().isCompacting()).isTrue();
 
         node.pass(4);
-        assertThat(node.core.keyspace().isCompacting()).isFalse();
+        assertThat(node.core.dataset().keyspace().isCompacting()).isFalse();
     }
 
     @Test
     void compaction_begins_and_does_not_rest_where_holes_have_taken_most_of_the_room_that_the_data_leave() {
         EngineUnderTest node = new EngineUnderTest();
-        MemoryReclaimer upkeep = new MemoryReclaimer(node.core);
+        MemoryReclaimer upkeep = new MemoryReclaimer(node.core.env().clock(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().use());
         beginCompaction(node, "first");
         upkeep.endOfIteration();
         makeHoles(node, "second");
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         memory.allocate(16 * MB);
         long taken = memory.takenBytes();
 
-        node.core.memoryUse().budget(MemoryBudget.ofStore(taken + 100_000));
+        node.core.memoryLimits().use().budget(MemoryBudget.ofStore(taken + 100_000));
 
-        assertThat(node.core.memoryUse().freeBytes()).isPositive();
-        upkeep.tick(node.core.clock().nanos() + 5_000_000_000L);
-        assertThat(node.core.keyspace().isCompacting()).isTrue();
-        assertThat(upkeep.untilNextNanos(node.core.clock().nanos())).isZero();
+        assertThat(node.core.memoryLimits().use().freeBytes()).isPositive();
+        upkeep.tick(node.core.env().clock().nanos() + 5_000_000_000L);
+        assertThat(node.core.dataset().keyspace().isCompacting()).isTrue();
+        assertThat(upkeep.untilNextNanos(node.core.env().clock().nanos())).isZero();
     }
 
     private static void beginCompaction(EngineUnderTest node, String prefix) {
         makeHoles(node, prefix);
-        node.core.keyspace().beginCompaction(false);
-        assertThat(node.core.keyspace().isCompacting()).isTrue();
+        node.core.dataset().keyspace().beginCompaction(false);
+        assertThat(node.core.dataset().keyspace().isCompacting()).isTrue();
     }
 
     /// Fragments a few allocator spans by filling them with keys and deleting 3/4 of those.

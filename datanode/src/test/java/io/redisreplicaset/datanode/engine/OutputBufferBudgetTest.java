@@ -14,7 +14,7 @@ final class OutputBufferBudgetTest {
 
     /// These limits give clients an output buffer budget of 12 MiB.
     OutputBufferBudgetTest() {
-        node.core.memoryUse().bufferLimits(new BufferLimits(48 * MB, 32 * MB));
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(48 * MB, 32 * MB));
     }
 
     @Test
@@ -56,7 +56,7 @@ final class OutputBufferBudgetTest {
 
     @Test
     void requests_for_data_wait_while_too_much_waits_for_a_quorum() {
-        node.core.replyGate().on(true);
+        node.core.writePath().replyGate().on(true);
         client.send("SET", "large", "x".repeat(4 * MB));
         client.send("GET large");
 
@@ -65,9 +65,8 @@ final class OutputBufferBudgetTest {
         node.turn();
         assertThat(node.stored(0)).isEqualTo(1);
 
-        node.core
-                .replyGate()
-                .committed(node.core.stream().offset(), node.core.stream().offset());
+        node.core.writePath().replyGate()
+                .committed(node.core.writePath().stream().offset(), node.core.writePath().stream().offset());
         node.turn();
         assertThat(node.stored(0)).isEqualTo(2);
     }

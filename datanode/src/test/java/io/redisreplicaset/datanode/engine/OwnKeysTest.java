@@ -49,7 +49,7 @@ final class OwnKeysTest {
 
         node.pass(101);
 
-        assertThat(node.core.stats().expiredFields).isOne();
+        assertThat(node.core.diagnostics().stats().expiredFields).isOne();
         assertThat(node.stored(0)).isEqualTo(2);
         assertThat(tracked()).isEqualTo("0");
     }
@@ -62,7 +62,7 @@ final class OwnKeysTest {
 
         node.pass(101);
 
-        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(node.core.dataset().keyspace().size()).isZero();
         assertThat(tracked()).isEqualTo("0");
     }
 
@@ -104,7 +104,7 @@ final class OwnKeysTest {
 
         node.pass(101);
 
-        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(node.core.dataset().keyspace().size()).isZero();
         assertThat(tracked()).isEqualTo("0");
     }
 
@@ -116,7 +116,7 @@ final class OwnKeysTest {
 
         node.pass(101);
 
-        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(node.core.dataset().keyspace().size()).isZero();
         assertThat(tracked()).isEqualTo("0");
     }
 
@@ -158,7 +158,7 @@ final class OwnKeysTest {
     /// The AOF records the command unchanged, and expired keys are visible during AOF replay.
     @Test
     void with_an_append_only_file_a_write_deletes_the_key_that_it_passes_over() {
-        node.core.aofBuffer().on(true);
+        node.core.writePath().aofBuffer().on(true);
         node.fromUpstream("SET", "theirs", "v", "PX", "100");
         node.clock.advanceMillis(101);
 

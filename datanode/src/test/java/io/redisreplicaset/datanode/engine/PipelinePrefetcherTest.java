@@ -38,7 +38,7 @@ final class PipelinePrefetcherTest {
     /// Returns the allocations prefetched last for LLEN on three lists, in a database with `keys` other keys.
     private int[] fetchedAmong(int keys) {
         client.send("DEBUG POPULATE " + keys);
-        CheckedMemory memory = (CheckedMemory) node.core.keyspace().memory();
+        CheckedMemory memory = (CheckedMemory) node.core.dataset().keyspace().memory();
         memory.prefetch(new int[0], 0, 0);
         for (int i = 0; i < 3; i++) {
             client.send("RPUSH list" + i + " element");
@@ -67,7 +67,7 @@ final class PipelinePrefetcherTest {
 
         look(0);
 
-        assertThat(((CheckedMemory) node.core.keyspace().memory()).lastTouched())
+        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastTouched())
                 .hasSize(3)
                 .doesNotHaveDuplicates();
     }
@@ -90,7 +90,7 @@ final class PipelinePrefetcherTest {
 
         look(0);
 
-        assertThat(((CheckedMemory) node.core.keyspace().memory()).lastTouched())
+        assertThat(((CheckedMemory) node.core.dataset().keyspace().memory()).lastTouched())
                 .hasSize(3)
                 .doesNotHaveDuplicates()
                 .doesNotContain(0);

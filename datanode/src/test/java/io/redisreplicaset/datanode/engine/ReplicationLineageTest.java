@@ -25,11 +25,11 @@ final class ReplicationLineageTest {
             new Random(1),
             CheckedMemory.reserve(),
             UnpooledByteBufAllocator.DEFAULT);
-    private final ReplicationLineage lineage = new ReplicationLineage(core);
+    private final ReplicationLineage lineage = new ReplicationLineage(core.env(), core.writePath().stream(), core.writePath().propagation());
 
     private void write(int database) {
-        core.propagation().gather(database, bytes("DEL"), bytes("key"));
-        core.propagation().commit(false);
+        core.writePath().propagation().gather(database, bytes("DEL"), bytes("key"));
+        core.writePath().propagation().commit(false);
     }
 
     private static byte[] bytes(String text) {

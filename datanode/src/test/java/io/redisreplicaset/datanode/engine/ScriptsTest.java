@@ -360,7 +360,7 @@ final class ScriptsTest {
                 "for i=1,20000 do redis.call('SET','k',i) end"
             })
     void a_script_that_changes_more_than_the_heap_can_gather_is_refused_the_rest(String script) {
-        node.core.memoryUse().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         node.history();
 
         assertThat(eval(script)).startsWith("-OOM the changes of this script or transaction are too large");
@@ -371,7 +371,7 @@ final class ScriptsTest {
 
     @Test
     void a_transaction_of_scripts_has_no_more_room_than_one() {
-        node.core.memoryUse().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(2 << 20, 2 << 20));
         client.send("MULTI");
         client.send("EVAL", "for i=1,20000 do redis.pcall('SET','k',i) end return 1", "0");
         client.send("EVAL", "return redis.call('SET','k','v')", "0");
@@ -384,7 +384,7 @@ final class ScriptsTest {
     @Test
     void nothing_is_evicted_for_those_who_are_served_in_the_middle_of_a_script() {
         client.send("CONFIG SET maxmemory-policy volatile-lru");
-        client.send("CONFIG SET maxmemory " + (node.core.memoryUse().usedBytes() + 100_000));
+        client.send("CONFIG SET maxmemory " + (node.core.memoryLimits().use().usedBytes() + 100_000));
         meanwhile("PING");
 
         String answer = eval("redis.call('SET','k','v','EX',100) redis.call('SETRANGE','big',1000000,'x')"

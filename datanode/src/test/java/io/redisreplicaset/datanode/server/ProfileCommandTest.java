@@ -37,8 +37,8 @@ final class ProfileCommandTest {
     @Test
     void a_profile_may_be_longer_than_other_text() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
-        ProfileFiles files = new ProfileFiles(node.core.settings());
-        node.surroundings.replicaset = new ProfileCommand(new Member(), node.core, files)::run;
+        ProfileFiles files = new ProfileFiles(node.core.env().settings());
+        node.surroundings.replicaset = new ProfileCommand(new Member(), node.core.env().log(), node.core.diagnostics().runtimeChanges(), node.core.dataset().runtimeState(), node.core.clientState().access(), files)::run;
         ClientUnderTest coordinator = node.client();
         coordinator.client().loggedIn(InternalUser.OPERATOR.user());
         StringBuilder profile = new StringBuilder("serial 7\n");
@@ -54,19 +54,19 @@ final class ProfileCommandTest {
     @Test
     void a_profile_replaces_runtime_changes_but_keeps_keyspace_events_that_it_does_not_change() throws ConfigException {
         EngineUnderTest node = new EngineUnderTest();
-        ProfileFiles files = new ProfileFiles(node.core.settings());
-        node.surroundings.replicaset = new ProfileCommand(new Member(), node.core, files)::run;
+        ProfileFiles files = new ProfileFiles(node.core.env().settings());
+        node.surroundings.replicaset = new ProfileCommand(new Member(), node.core.env().log(), node.core.diagnostics().runtimeChanges(), node.core.dataset().runtimeState(), node.core.clientState().access(), files)::run;
         ClientUnderTest client = node.client();
         keep(node, "serial 1\nconfig notify-keyspace-events Kg\nuser app +get\n");
         client.send("CONFIG SET notify-keyspace-events Ex timeout 5 hz 20");
         client.send("ACL DELUSER app");
         client.send("ACL SETUSER other");
-        assertThat(node.core.runtimeChanges().users()).containsExactly("app", "other");
+        assertThat(node.core.diagnostics().runtimeChanges().users()).containsExactly("app", "other");
 
         keep(node, "serial 2\nconfig notify-keyspace-events Kg\nconfig timeout 5\nuser app +get\n");
         assertThat(client.send("CONFIG GET notify-keyspace-events")).contains("\"xE\"");
-        assertThat(node.core.runtimeChanges().settings()).containsExactly("hz");
-        assertThat(node.core.runtimeChanges().users()).containsExactly("other");
+        assertThat(node.core.diagnostics().runtimeChanges().settings()).containsExactly("hz");
+        assertThat(node.core.diagnostics().runtimeChanges().users()).containsExactly("other");
 
         keep(node, "serial 3\n");
         assertThat(client.send("CONFIG GET notify-keyspace-events")).endsWith("\"\"]");

@@ -200,11 +200,11 @@ final class RuntimeStateTest {
         node.ask("CONFIG SET notify-keyspace-events Ex");
         ClientUnderTest replica = attach();
 
-        node.engine.core.runtimeState().eventsConfigured("gK");
+        node.engine.core.dataset().runtimeState().eventsConfigured("gK");
         assertThat(events()).isEqualTo("gK");
         assertThat(records(replica)).containsExactly("events ");
 
-        node.engine.core.runtimeState().eventsConfigured("");
+        node.engine.core.dataset().runtimeState().eventsConfigured("");
         assertThat(events()).isEmpty();
     }
 
@@ -213,7 +213,7 @@ final class RuntimeStateTest {
         receive("events", "xE,gK");
         assertThat(events()).isEmpty();
 
-        node.engine.core.runtimeState().eventsConfigured("gK");
+        node.engine.core.dataset().runtimeState().eventsConfigured("gK");
         assertThat(events()).isEqualTo("xE");
     }
 

@@ -21,10 +21,10 @@ final class SystemMemoryTest {
 
     /// Changes the limit, and lets ten seconds pass.
     private void resize(EngineUnderTest node, long systemBytes) {
-        SystemMemory memory = new SystemMemory(node.core.memoryUse(), 0, () -> pod);
+        SystemMemory memory = new SystemMemory(node.core.memoryLimits().use(), 0, () -> pod);
         pod = limitedTo(systemBytes);
         memory.tick(TEN_SECONDS - 1);
-        assertThat(node.core.memoryUse().budget().limitBytes()).isEqualTo(256 * MB);
+        assertThat(node.core.memoryLimits().use().budget().limitBytes()).isEqualTo(256 * MB);
         memory.tick(TEN_SECONDS);
     }
 
@@ -34,7 +34,7 @@ final class SystemMemoryTest {
 
         resize(node, 352 * MB);
 
-        assertThat(node.core.memoryUse().maxBytes()).isEqualTo(160 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(160 * MB);
         assertThat(node.client().send("INFO memory"))
                 .contains("maxmemory:" + 160 * MB, "total_system_memory:" + 352 * MB, "mem_limit_data:" + 182 * MB);
     }
@@ -45,7 +45,7 @@ final class SystemMemoryTest {
 
         resize(node, 352 * MB);
 
-        assertThat(node.core.memoryUse().maxBytes()).isEqualTo(50 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(50 * MB);
     }
 
     @Test
@@ -54,10 +54,10 @@ final class SystemMemoryTest {
 
         resize(node, 256 * MB);
 
-        assertThat(node.core.memoryUse().maxBytes()).isEqualTo(80 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(80 * MB);
         assertThat(node.client().send("CONFIG GET maxmemory")).contains("" + 180 * MB);
         assertThat(node.client().send("CONFIG SET maxmemory 100gb")).isEqualTo("+OK");
-        assertThat(node.core.memoryUse().maxBytes()).isEqualTo(80 * MB);
+        assertThat(node.core.memoryLimits().use().maxBytes()).isEqualTo(80 * MB);
     }
 
     @Test
@@ -72,7 +72,7 @@ final class SystemMemoryTest {
     void a_backlog_that_does_not_fit_names_the_limit_to_raise() {
         EngineUnderTest node = new EngineUnderTest("repl-backlog-size 1000gb");
 
-        assertThatThrownBy(() -> SystemMemory.fit(node.core.settings(), node.core.log()))
+        assertThatThrownBy(() -> SystemMemory.fit(node.core.env().settings(), node.core.env().log()))
                 .hasMessageStartingWith("repl-backlog-size: wanted at most ")
                 .hasMessageContaining("raise the memory limit (spec.resources.limits.memory");
     }
@@ -81,7 +81,7 @@ final class SystemMemoryTest {
     void a_member_whose_backlog_would_evict_every_key_is_refused() {
         EngineUnderTest node = new EngineUnderTest("replicaset-id orders", "maxmemory 2mb", "repl-backlog-size 4mb");
 
-        assertThatThrownBy(() -> SystemMemory.fit(node.core.settings(), node.core.log()))
+        assertThatThrownBy(() -> SystemMemory.fit(node.core.env().settings(), node.core.env().log()))
                 .hasMessage(
                         "repl-backlog-size: wanted less than maxmemory, towards which it counts (2097152 bytes), got 4194304");
     }

@@ -83,8 +83,8 @@ public final class WiredNode {
         long seed = set.map(MembershipConfig::name).orElse("").hashCode();
         engine = EngineUnderTest.wired(seed, (core, fakes) -> wire(core, fakes, set, made), configuration);
         parts = made.getFirst();
-        engine.core.settings().set(Directives.DIR, directory.toString());
-        engine.core.settings().set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
+        engine.core.env().settings().set(Directives.DIR, directory.toString());
+        engine.core.env().settings().set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
         parts.replication().connect(engine.engine);
         parts.member().ifPresent(this::connect);
         parts.replication().start();
@@ -97,13 +97,13 @@ public final class WiredNode {
         Optional<ReplicaSetMember> member = set.map(
                 config -> new ReplicaSetMember(core, config, new InternalPassword(SET_PASSWORD, new Random(1))));
         SnapshotDisk files =
-                new SnapshotDisk(disk, ownerTasks::add, core.runId().hashCode() & 0xffff);
-        SnapshotLoads loads = new SnapshotLoads(core);
-        SnapshotScheduler walks = new SnapshotScheduler(core, files, walker, ownerTasks::add);
+                new SnapshotDisk(disk, ownerTasks::add, core.diagnostics().identity().runId().hashCode() & 0xffff);
+        SnapshotLoads loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
+        SnapshotScheduler walks = new SnapshotScheduler(core.env(), core.diagnostics().stats(), core.dataset(), core.memoryLimits(), files, walker, ownerTasks::add);
         SetMembership history = member.map(ReplicaSetMember::history).orElse(SetMembership.NONE);
         Replication replication =
                 new Replication(core, new Replication.Ports(history, upstreams, Output::new, walks, loads, files));
-        Snapshots snapshots = new Snapshots(core, walks, loads, replication);
+        Snapshots snapshots = new Snapshots(core.env(), core.diagnostics(), core.dataset().state(), core.writePath().aofBuffer(), walks, loads, replication);
         made.add(new RealParts(replication, snapshots, member));
         List<EventLoopTask> all = new ArrayList<>(List.of(walks, snapshots, replication));
         member.ifPresent(all::add);
@@ -115,7 +115,7 @@ public final class WiredNode {
                 member.map(ReplicaSetMember::control).orElse(fakes.membership()),
                 fakes.migration(),
                 fakes.process(),
-                new NodeServerState(core, replication, snapshots, gate),
+                new NodeServerState(core.env().settings(), core.dataset().state(), core.dataset().loadProgress(), replication, snapshots, gate),
                 all,
                 List.of(replication), Optional.empty());
     }

@@ -1,4 +1,9 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.command.BlockReason;
 import io.redisreplicaset.datanode.config.Directives;
@@ -8,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /// DEBUG LOADAOF: drops the data set and reloads it from the AOF while the calling client waits.
 final class AofReload implements BlockReason.DeferredReply {
-    private final AppendOnlyFile file;
+    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryLimits memoryLimits; private final AppendOnlyFile file;
     private @Nullable AofReplay replay;
     private boolean isOver;
     private String failure = "";
 
-    AofReload(AppendOnlyFile file) {
-        this.file = file;
+    AofReload(Environment env, NodeStats stats, Dataset dataset, AofBuffer aofBuffer, MemoryLimits memoryLimits, AppendOnlyFile file) {
+        this.env = env; this.stats = stats; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryLimits = memoryLimits; this.file = file;
     }
 
     void runSlice() {
@@ -30,16 +35,16 @@ final class AofReload implements BlockReason.DeferredReply {
                     file.ports.worker().await(file.writer.directory()::resume);
                     file.writer.resume();
                 }
-                file.core.log().warning("Append Only File loaded by DEBUG LOADAOF");
+                env.log().warning("Append Only File loaded by DEBUG LOADAOF");
                 end("");
             }
         } catch (IOException | AofReplay.Failure failed) {
             end(String.valueOf(failed.getMessage()));
             if (replay != null) {
                 // Memory holds only part of the AOF, so the AOF must be neither appended to nor rewritten.
-                file.core.settings().set(Directives.APPEND_ONLY, false);
+                env.settings().set(Directives.APPEND_ONLY, false);
                 file.writer.turnOff();
-                file.core.log().warning("DEBUG LOADAOF failed, and appendonly is turned off: " + failure);
+                env.log().warning("DEBUG LOADAOF failed, and appendonly is turned off: " + failure);
             }
         }
     }
@@ -48,7 +53,7 @@ final class AofReload implements BlockReason.DeferredReply {
         if (!file.writer.flush()) {
             throw new IOException("pending writes could not be flushed to disk");
         }
-        return new AofReplay(file, AofReplay.listParts(file));
+        return new AofReplay(env, stats, dataset, aofBuffer, memoryLimits, file, AofReplay.listParts(file));
     }
 
     long nanosUntilNextRun(long nowNanos) {
@@ -66,7 +71,7 @@ final class AofReload implements BlockReason.DeferredReply {
         failure = why;
         if (replay != null) {
             replay.close();
-            file.core.loading(false);
+            dataset.state().endLoading();
         }
     }
 

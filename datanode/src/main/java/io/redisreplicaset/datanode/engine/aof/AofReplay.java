@@ -1,4 +1,9 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -33,7 +38,7 @@ final class AofReplay {
     }
 
     private final AppendOnlyFile file;
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryLimits memoryLimits;
     private List<AofPart> parts;
     private int index;
     private long bytesBefore;
@@ -45,12 +50,12 @@ final class AofReplay {
     private boolean hasSkippedCommands;
 
     /// Starts the replay. Clients get -LOADING until the caller clears the loading state.
-    AofReplay(AppendOnlyFile file, List<AofPart> parts) {
+    AofReplay(Environment env, NodeStats stats, Dataset dataset, AofBuffer aofBuffer, MemoryLimits memoryLimits, AppendOnlyFile file, List<AofPart> parts) {
         this.file = file;
-        this.core = file.core;
+        this.env = env; this.stats = stats; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryLimits = memoryLimits;
         this.parts = parts;
-        core.loading(true);
-        core.aofBuffer().replaying(true);
+        dataset.state().beginLoading();
+        aofBuffer.replaying(true);
         dropData();
     }
 
@@ -62,8 +67,8 @@ final class AofReplay {
     }
 
     void dropData() {
-        core.dropData();
-        core.keyspace().endCommand();
+        dataset.dropData();
+        dataset.keyspace().endCommand();
     }
 
     /// The replication position of the loaded data; empty if the AOF has none or a failed command was skipped.
@@ -76,11 +81,11 @@ final class AofReplay {
     /// @return whether the load is complete
     boolean runSlice() throws IOException, Failure {
         if (index == parts.size()) {
-            core.stats().dirty = 0;
+            stats.dirty = 0;
             return true;
         }
         AofPart part = parts.get(index);
-        PartReplay replay = present == null ? new PartReplay(core, file.ports, part) : present;
+        PartReplay replay = present == null ? new PartReplay(env, dataset, memoryLimits.use(), memoryLimits.pressure(), file.ports, part) : present;
         present = replay;
         CommandReader read;
         try {
@@ -96,7 +101,7 @@ final class AofReplay {
             return false;
         }
         long all = parts.stream().mapToLong(AofPart::bytes).sum();
-        core.loadProgress().reached((int) ((bytesBefore + replay.offset()) * 100 / (all + 1)));
+        dataset.loadProgress().reached((int) ((bytesBefore + replay.offset()) * 100 / (all + 1)));
         if (read != null) {
             closePart();
             index++;
@@ -136,7 +141,7 @@ final class AofReplay {
     }
 
     private void beginAgain() throws IOException {
-        core.log().notice("Reloading the AOF, because commands from its truncated tail may already have " + "been applied");
+        env.log().notice("Reloading the AOF, because commands from its truncated tail may already have " + "been applied");
         parts = listParts(file);
         index = 0;
         bytesBefore = 0;
@@ -149,12 +154,12 @@ final class AofReplay {
         if (index < parts.size()) {
             throw new Failure(what + ", and it is not the last AOF file", false);
         }
-        if (!core.settings().isOn(Directives.AOF_LOAD_TRUNCATED)) {
+        if (!env.settings().isOn(Directives.AOF_LOAD_TRUNCATED)) {
             throw new Failure(what + "; set aof-load-truncated yes to truncate them", false);
         }
         AofDirectory directory = file.writer.directory();
         file.ports.worker().await(() -> directory.truncatePart(part, validBytes));
-        core.log()
+        env.log()
                 .warning("The append-only file " + part.name() + " ended in the middle of a write, and was truncated from "
                         + part.bytes() + " to " + validBytes + " bytes");
     }
@@ -172,7 +177,7 @@ final class AofReplay {
 
     void close() {
         closePart();
-        core.aofBuffer().replaying(false);
-        core.loadProgress().finish();
+        aofBuffer.replaying(false);
+        dataset.loadProgress().finish();
     }
 }

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.AofBuffer;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -31,7 +34,7 @@ final class AofRewrites {
     /// rewrite leaves another incremental file.
     private static final long MAX_BACKOFF_SECONDS = 3600;
 
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset; private final AofBuffer aofBuffer;
     private final AppendOnlyFile.Ports ports;
     private final SnapshotScheduler snapshotScheduler;
     private final AofWriter writer;
@@ -74,8 +77,8 @@ final class AofRewrites {
         }
     }
 
-    AofRewrites(EngineCore core, AppendOnlyFile.Ports ports, AofWriter writer) {
-        this.core = core;
+    AofRewrites(Environment env, Dataset dataset, AofBuffer aofBuffer, AppendOnlyFile.Ports ports, AofWriter writer) {
+        this.env = env; this.dataset = dataset; this.aofBuffer = aofBuffer;
         this.ports = ports;
         this.snapshotScheduler = ports.snapshotScheduler();
         this.writer = writer;
@@ -108,7 +111,7 @@ final class AofRewrites {
 
     /// Whether the in-memory data set may replace the AOF.
     boolean hasData() {
-        return !core.isLoading() && (writer.isNew() || !core.diskOutranksMemory());
+        return !dataset.state().isLoading() && (writer.isNew() || !dataset.state().isOnlyOnDisk());
     }
 
     void tick(long nowNanos) {
@@ -122,19 +125,19 @@ final class AofRewrites {
             isRequested = true;
         } else if (failures > 0 && !isBackoffLogged) {
             isBackoffLogged = true;
-            core.log()
+            env.log()
                     .warning("An AOF rewrite is due, but is delayed until " + pauseSeconds
                             + " s after the last failure");
         }
     }
 
     private boolean hasGrown() {
-        long percent = core.settings().whole(Directives.AOF_REWRITE_PERCENT);
+        long percent = env.settings().whole(Directives.AOF_REWRITE_PERCENT);
         long bytes = writer.directory().bytes();
         return writer.stage() == Stage.LISTED
-                && core.aofBuffer().writeError().isEmpty()
+                && aofBuffer.writeError().isEmpty()
                 && percent > 0
-                && bytes > core.settings().whole(Directives.AOF_REWRITE_MIN_BYTES)
+                && bytes > env.settings().whole(Directives.AOF_REWRITE_MIN_BYTES)
                 && (bytes - baseBytes) * 100 / Math.max(1, baseBytes) >= percent;
     }
 
@@ -153,31 +156,31 @@ final class AofRewrites {
 
     /// Starts a rewrite. Call between commands, while no snapshot job is running.
     void begin() {
-        if (!core.aofBuffer().writeError().isEmpty()) {
+        if (!aofBuffer.writeError().isEmpty()) {
             // The failing incremental file may never accept its pending writes, so start over with new files.
-            writer.awaitBase(core.aofBuffer().writeError());
+            writer.awaitBase(aofBuffer.writeError());
         }
-        Settings settings = core.settings();
+        Settings settings = env.settings();
         // Members always use RDB format: commands cannot restore the stream data type exactly.
         boolean isSnapshot = settings.isOn(Directives.AOF_USE_RDB_PREAMBLE) || ports.isMember();
         AofBase base = writer.directory().newBase(++begun, settings.isOn(Directives.AOF_INCREMENTAL_FSYNC));
-        Rewrite rewrite = new Rewrite(base, isSnapshot, core.clock().nanos());
+        Rewrite rewrite = new Rewrite(base, isSnapshot, env.clock().nanos());
         running = rewrite;
         isRequested = false;
-        core.log()
+        env.log()
                 .notice("Background append only file rewriting started by pid "
                         + ProcessHandle.current().pid());
         writer.split(() -> rewrite.isSplit = true, refused -> fail(rewrite, DiskErrorText.of(refused)));
         snapshotScheduler.beginFor(
-                rewrite, isSnapshot ? SnapshotScheduler.writer(core, writer.history()) : commands(), base);
+                rewrite, isSnapshot ? SnapshotScheduler.writer(env.settings(), env.clock(), dataset, writer.history()) : commands(), base);
     }
 
     private KeyWriter commands() {
         CommandWriter commands = new CommandWriter();
-        if (core.settings().isOn(Directives.AOF_TIMESTAMPS)) {
-            commands.annotate(core.clock().unixMillis() / 1000);
+        if (env.settings().isOn(Directives.AOF_TIMESTAMPS)) {
+            commands.annotate(env.clock().unixMillis() / 1000);
         }
-        core.functions().write(commands);
+        dataset.functions().write(commands);
         return commands;
     }
 
@@ -213,7 +216,7 @@ final class AofRewrites {
     private boolean isSplitting(Rewrite rewrite) {
         return !rewrite.isSplit
                 && writer.stage() == Stage.LISTED
-                && core.aofBuffer().writeError().isEmpty();
+                && aofBuffer.writeError().isEmpty();
     }
 
     private void listed(Rewrite rewrite) {
@@ -223,18 +226,18 @@ final class AofRewrites {
         writer.rebased();
         baseBytes = writer.directory().bytes();
         failures = 0;
-        core.log().notice("Background AOF rewrite finished successfully");
+        env.log().notice("Background AOF rewrite finished successfully");
         removeReplaced(() -> end(rewrite));
     }
 
     /// Removes the AOF files superseded by a rewrite, unless `aof-disable-auto-gc` is on.
     void removeReplaced(Runnable then) {
-        if (core.settings().isOn(Directives.AOF_KEEPS_REPLACED)) {
+        if (env.settings().isOn(Directives.AOF_KEEPS_REPLACED)) {
             then.run();
             return;
         }
         writer.change(writer.directory()::removeReplaced, then, refused -> {
-            core.log().warning("Failed to remove obsolete AOF files: " + DiskErrorText.of(refused));
+            env.log().warning("Failed to remove obsolete AOF files: " + DiskErrorText.of(refused));
             then.run();
         });
     }
@@ -247,15 +250,15 @@ final class AofRewrites {
     }
 
     private long secondsOf(Rewrite rewrite) {
-        return (core.clock().nanos() - rewrite.beganNanos) / SECOND_NANOS;
+        return (env.clock().nanos() - rewrite.beganNanos) / SECOND_NANOS;
     }
 
     private void fail(Rewrite rewrite, String why) {
         if (running == rewrite) {
-            core.log().warning("Background AOF rewrite failed: " + why);
+            env.log().warning("Background AOF rewrite failed: " + why);
             failures++;
             isBackoffLogged = false;
-            failedNanos = core.clock().nanos();
+            failedNanos = env.clock().nanos();
             giveUp(rewrite, why);
         }
     }
@@ -265,7 +268,7 @@ final class AofRewrites {
         isRequested = false;
         Rewrite rewrite = running;
         if (rewrite != null) {
-            core.log().notice("Background AOF rewrite cancelled: " + why);
+            env.log().notice("Background AOF rewrite cancelled: " + why);
             giveUp(rewrite, "");
         }
     }
@@ -308,7 +311,7 @@ final class AofRewrites {
                 .add("aof_last_bgrewrite_status", failures == 0 ? "ok" : "err")
                 .add("aof_rewrites", begun)
                 .add("aof_rewrites_consecutive_failures", failures)
-                .add("aof_last_write_status", core.aofBuffer().writeError().isEmpty() ? "ok" : "err")
+                .add("aof_last_write_status", aofBuffer.writeError().isEmpty() ? "ok" : "err")
                 .add("aof_last_cow_size", lastHeldBytes);
     }
 

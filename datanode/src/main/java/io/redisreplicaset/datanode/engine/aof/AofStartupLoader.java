@@ -1,4 +1,9 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -36,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// process; if only memory is short, the node stays up and retries.
 public final class AofStartupLoader implements EventLoopTask {
     private final AppendOnlyFile file;
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final AofBuffer aofBuffer; private final MemoryLimits memoryLimits;
     private final RdbStartupLoader snapshot;
     private final ProcessExit exit;
     private final AofHistory history;
@@ -56,9 +61,9 @@ public final class AofStartupLoader implements EventLoopTask {
         void run() throws IOException;
     }
 
-    public AofStartupLoader(AppendOnlyFile file, RdbStartupLoader snapshot, ProcessExit exit) {
+    public AofStartupLoader(Environment env, NodeStats stats, Dataset dataset, AofBuffer aofBuffer, MemoryLimits memoryLimits, AppendOnlyFile file, RdbStartupLoader snapshot, ProcessExit exit) {
         this.file = file;
-        this.core = file.core;
+        this.env = env; this.stats = stats; this.dataset = dataset; this.aofBuffer = aofBuffer; this.memoryLimits = memoryLimits;
         this.snapshot = snapshot;
         this.exit = exit;
         this.history = file.writer.history();
@@ -72,7 +77,7 @@ public final class AofStartupLoader implements EventLoopTask {
     /// Starts loading, with the same contract as [RdbStartupLoader#begin].
     public void begin(boolean dropsExpired, RdbStartupLoader.Listener loadListener) {
         listener = loadListener;
-        beganNanos = core.clock().nanos();
+        beganNanos = env.clock().nanos();
         run(() -> {
             // Blocking I/O is safe here: the disk thread has no work yet, and no client is served.
             AofDirectory directory = file.writer.directory();
@@ -88,14 +93,14 @@ public final class AofStartupLoader implements EventLoopTask {
                 snapshot.begin(dropsExpired, new BeforeFirstBase());
             } else {
                 List<String> _ =
-                        file.ports.disk().removeLeftovers(core.settings().get(Directives.DIR));
+                        file.ports.disk().removeLeftovers(env.settings().get(Directives.DIR));
                 load(parts);
             }
         });
     }
 
     private boolean isOn() {
-        return core.settings().isOn(Directives.APPEND_ONLY);
+        return env.settings().isOn(Directives.APPEND_ONLY);
     }
 
     private void run(Step work) {
@@ -108,15 +113,15 @@ public final class AofStartupLoader implements EventLoopTask {
 
     private void giveUp(String why) {
         step = null;
-        core.loading(true);
-        core.log().warning(why + ". Exiting.");
+        dataset.state().beginLoading();
+        env.log().warning(why + ". Exiting.");
         exit.exit(1);
     }
 
     // ------------------------------------------------------------------ loading from the AOF
 
     private void load(List<AofPart> parts) {
-        AofReplay begun = new AofReplay(file, parts);
+        AofReplay begun = new AofReplay(env, stats, dataset, aofBuffer, memoryLimits, file, parts);
         replay = begun;
         step = () -> {
             try {
@@ -134,7 +139,7 @@ public final class AofStartupLoader implements EventLoopTask {
 
     private void close(AofReplay over) {
         over.close();
-        core.loading(true);
+        dataset.state().beginLoading();
         replay = null;
         step = null;
     }
@@ -149,19 +154,19 @@ public final class AofStartupLoader implements EventLoopTask {
             return;
         }
         Duration pause = backoff.next();
-        long dueNanos = core.clock().nanos() + pause.toNanos();
-        core.loadProgress().blockedBy(why);
-        core.log().warning(why + ". Retrying the load in " + pause.toSeconds() + " s");
+        long dueNanos = env.clock().nanos() + pause.toNanos();
+        dataset.loadProgress().blockedBy(why);
+        env.log().warning(why + ". Retrying the load in " + pause.toSeconds() + " s");
         step = () -> {
-            if (core.clock().nanos() - dueNanos >= 0) {
+            if (env.clock().nanos() - dueNanos >= 0) {
                 load(AofReplay.listParts(file));
             }
         };
     }
 
     private void loaded(Optional<AofCommitRecord> seal) throws IOException {
-        double seconds = (core.clock().nanos() - beganNanos) / 1e9;
-        core.log().notice(String.format(Locale.ROOT, "DB loaded from append only file: %.3f seconds", seconds));
+        double seconds = (env.clock().nanos() - beganNanos) / 1e9;
+        env.log().notice(String.format(Locale.ROOT, "DB loaded from append only file: %.3f seconds", seconds));
         boolean claimsComplete = seal.filter(AofCommitRecord::holdsAllAcks).isPresent();
         isVouchedFor = claimsComplete && !wasDamaged;
         metadata = RdbMetadata.NONE.at(
@@ -181,7 +186,7 @@ public final class AofStartupLoader implements EventLoopTask {
         // before fsync, first write a record without that guarantee, or the old one would be trusted after a crash.
         if (claimsComplete && !file.writer.history().vouches() && !file.writer.flush()) {
             throw new IOException("failed to record that writes may now be acknowledged before fsync: "
-                    + core.aofBuffer().writeError());
+                    + aofBuffer.writeError());
         }
         file.rewrites.removeReplaced(() -> {});
         serve();
@@ -192,7 +197,7 @@ public final class AofStartupLoader implements EventLoopTask {
             file.ports.worker().await(file.writer.directory()::clearDamaged);
         }
         step = null;
-        core.loading(false);
+        dataset.state().endLoading();
         listener.loaded(metadata);
         file.writer.history(history);
     }
@@ -231,7 +236,7 @@ public final class AofStartupLoader implements EventLoopTask {
                 return false;
             }
             hasJoined = true;
-            shared.saveAs(core.settings().get(Directives.DB_FILENAME));
+            shared.saveAs(env.settings().get(Directives.DB_FILENAME));
             return true;
         }
 
@@ -239,7 +244,7 @@ public final class AofStartupLoader implements EventLoopTask {
         public void written() {
             step = () -> {
                 file.ports.worker().await(file.writer.directory()::removeAll);
-                core.log().notice("appendonly is off: replaced the AOF with an RDB snapshot");
+                env.log().notice("appendonly is off: replaced the AOF with an RDB snapshot");
                 serve();
             };
         }
@@ -266,10 +271,10 @@ public final class AofStartupLoader implements EventLoopTask {
         @Override
         public void loaded(RdbMetadata found) {
             metadata = found;
-            core.loading(true);
+            dataset.state().beginLoading();
             file.writer.turnOn();
             file.rewrites.begin();
-            if (!core.holdsData()) {
+            if (!dataset.holdsData()) {
                 file.rewrites.completeNow();
             }
             step = this::awaitBase;

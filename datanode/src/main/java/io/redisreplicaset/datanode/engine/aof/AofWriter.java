@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.MemoryUse;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.config.Directives;
@@ -45,7 +48,7 @@ final class AofWriter {
         static final Point NONE = new Point(-1, null);
     }
 
-    private final EngineCore core;
+    private final Environment env; private final WritePath writePath; private final MemoryUse memoryUse;
     private final AofBuffer aofBuffer;
     private final DiskJobs jobs;
     private final BooleanSupplier isSnapshotRunning;
@@ -73,13 +76,13 @@ final class AofWriter {
 
     /// @param isSnapshotRunning whether a snapshot job is writing an RDB or an AOF base
     AofWriter(
-            EngineCore core,
+            Environment env, WritePath writePath, MemoryUse memoryUse,
             DiskJobs jobs,
             AofDirectory directory,
             AofHistory history,
             BooleanSupplier isSnapshotRunning) {
-        this.core = core;
-        this.aofBuffer = core.aofBuffer();
+        this.env = env; this.writePath = writePath; this.memoryUse = memoryUse;
+        this.aofBuffer = writePath.aofBuffer();
         this.jobs = jobs;
         this.directory = directory;
         this.history = history;
@@ -146,7 +149,7 @@ final class AofWriter {
 
     void turnOff() {
         if (holdsForSync()) {
-            core.replyGate().dropUnjournaled();
+            writePath.replyGate().dropUnjournaled();
         }
         isNew = false;
         refusal = "";
@@ -160,7 +163,7 @@ final class AofWriter {
         isSyncWanted = true;
         aofBuffer.on(true);
         aofBuffer.beginFile();
-        updateBackPressure(core.clock().nanos());
+        updateBackPressure(env.clock().nanos());
     }
 
     /// Stops appending to the current AOF until a rewrite has produced a new base file.
@@ -180,7 +183,7 @@ final class AofWriter {
         jobs.add(new DiskJobs.Job(directory::close, () -> {}, _ -> {}));
         synced = Point.NONE;
         dropChanges();
-        updateBackPressure(core.clock().nanos());
+        updateBackPressure(env.clock().nanos());
     }
 
     /// Discards the buffered writes, which the next base file will include.
@@ -251,8 +254,8 @@ final class AofWriter {
         Chunks commands = aofBuffer.take();
         Point point = new Point(aofBuffer.position(), commitRecord());
         taken = point;
-        takenOffset = core.stream().offset();
-        takenNanos = core.clock().nanos();
+        takenOffset = writePath.stream().offset();
+        takenNanos = env.clock().nanos();
         isCommitRecordStale = false;
         if (syncs) {
             syncNanos = takenNanos;
@@ -288,7 +291,7 @@ final class AofWriter {
             refusal = DiskErrorText.of(why);
             jobs.retry();
         } else {
-            core.log()
+            env.log()
                     .warning("Can't append to the AOF, so it will be rewritten: " + DiskErrorText.of(why));
             awaitBase(DiskErrorText.of(why));
         }
@@ -302,7 +305,7 @@ final class AofWriter {
             submitBatch(true);
         }
         boolean isDone = jobs.await();
-        updateBackPressure(core.clock().nanos());
+        updateBackPressure(env.clock().nanos());
         return isDone;
     }
 
@@ -337,7 +340,7 @@ final class AofWriter {
         if (!isAppending() || !jobs.areDone()) {
             return Long.MAX_VALUE;
         }
-        if (aofBuffer.position() == taken.position && core.stream().offset() == takenOffset && !isCommitRecordStale) {
+        if (aofBuffer.position() == taken.position && writePath.stream().offset() == takenOffset && !isCommitRecordStale) {
             return written.equals(synced) ? Long.MAX_VALUE : untilSyncNanos(nowNanos);
         }
         boolean isAwaited = untilSyncNanos(nowNanos) == 0 || aofBuffer.bytes() > bufferLimitBytes();
@@ -356,8 +359,8 @@ final class AofWriter {
     }
 
     private String policy() {
-        boolean rests = core.settings().isOn(Directives.NO_FSYNC_ON_REWRITE) && isSnapshotRunning.getAsBoolean();
-        return rests ? "no" : core.settings().get(Directives.APPEND_FSYNC);
+        boolean rests = env.settings().isOn(Directives.NO_FSYNC_ON_REWRITE) && isSnapshotRunning.getAsBoolean();
+        return rests ? "no" : env.settings().get(Directives.APPEND_FSYNC);
     }
 
     private boolean holdsForSync() {
@@ -365,13 +368,13 @@ final class AofWriter {
     }
 
     private long bufferLimitBytes() {
-        return Math.min(MAX_WAITING_BYTES, core.memoryUse().bufferLimits().valueBytes() / 4);
+        return Math.min(MAX_WAITING_BYTES, memoryUse.bufferLimits().valueBytes() / 4);
     }
 
     /// Updates back-pressure from the disk's health, and releases the replies that need not wait any longer.
     void updateBackPressure(long nowNanos) {
         setHealth(DiskHealth.of(stage == Stage.OFF ? 0 : jobs.busyNanos(nowNanos), refusal));
-        aofBuffer.stampsTime(core.settings().isOn(Directives.AOF_TIMESTAMPS));
+        aofBuffer.stampsTime(env.settings().isOn(Directives.AOF_TIMESTAMPS));
         switch (health) {
             case DiskHealth.Healthy _ -> waitForDisk(bufferLimitBytes());
             case DiskHealth.Late _ -> waitForDisk(0);
@@ -383,7 +386,7 @@ final class AofWriter {
         boolean holds = holdsForSync();
         aofBuffer.holdsReplies(holds);
         aofBuffer.limitBytes(bufferLimitBytes);
-        core.replyGate().journaled(holds ? synced.position : written.position);
+        writePath.replyGate().journaled(holds ? synced.position : written.position);
     }
 
     private void stopWaitingForDisk() {
@@ -392,11 +395,11 @@ final class AofWriter {
         if (holdsForSync()) {
             // Send the replies whose writes are fsynced, and disconnect the other waiting clients. Their replies would
             // otherwise be released below, and acknowledge writes that are not on disk.
-            core.replyGate().journaled(synced.position);
-            core.replyGate().dropUnjournaled();
+            writePath.replyGate().journaled(synced.position);
+            writePath.replyGate().dropUnjournaled();
         }
         // Stop holding replies for the AOF, or every read would wait behind a write that may never reach the disk.
-        core.replyGate().journaled(aofBuffer.position());
+        writePath.replyGate().journaled(aofBuffer.position());
     }
 
     private void setHealth(DiskHealth next) {
@@ -405,10 +408,10 @@ final class AofWriter {
         }
         if (next instanceof DiskHealth.Failing(String why)) {
             aofBuffer.writeError(why);
-            core.log().warning("Rejecting writes until the AOF is writable again: " + why);
+            env.log().warning("Rejecting writes until the AOF is writable again: " + why);
         } else if (health instanceof DiskHealth.Failing) {
             aofBuffer.writeError("");
-            core.log().warning("AOF write error cleared: accepting writes again");
+            env.log().warning("AOF write error cleared: accepting writes again");
         }
         delays += next instanceof DiskHealth.Late ? 1 : 0;
         health = next;

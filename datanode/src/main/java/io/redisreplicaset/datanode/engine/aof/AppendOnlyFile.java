@@ -1,4 +1,9 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
 import io.redisreplicaset.datanode.command.BlockReason;
@@ -43,25 +48,25 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
 
     private static final String OF_THE_SET = "a member of a set can only enable or disable the AOF at startup";
 
-    final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits;
     final Ports ports;
     final AofWriter writer;
     final AofRewrites rewrites;
     private final DiskJobs jobs;
     private @Nullable AofReload reload;
 
-    public AppendOnlyFile(EngineCore core, Ports ports, AofHistory history) {
-        this.core = core;
+    public AppendOnlyFile(Environment env, NodeStats stats, Dataset dataset, WritePath writePath, MemoryLimits memoryLimits, Ports ports, AofHistory history) {
+        this.env = env; this.stats = stats; this.dataset = dataset; this.writePath = writePath; this.memoryLimits = memoryLimits;
         this.ports = ports;
-        this.jobs = new DiskJobs(ports.worker, ports.mainThread, core.clock());
+        this.jobs = new DiskJobs(ports.worker, ports.mainThread, env.clock());
         this.writer =
-                new AofWriter(core, jobs, configuredDirectory(), history, () -> !ports.snapshotScheduler.isIdle());
-        this.rewrites = new AofRewrites(core, ports, writer);
-        core.aofBuffer().file(this);
+                new AofWriter(env, writePath, memoryLimits.use(), jobs, configuredDirectory(), history, () -> !ports.snapshotScheduler.isIdle());
+        this.rewrites = new AofRewrites(env, dataset, writePath.aofBuffer(), ports, writer);
+        writePath.aofBuffer().file(this);
     }
 
     private AofDirectory configuredDirectory() {
-        Settings settings = core.settings();
+        Settings settings = env.settings();
         return new AofDirectory(
                 ports.volume,
                 settings.get(Directives.DIR),
@@ -78,7 +83,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         config.onChange(Directives.NO_FSYNC_ON_REWRITE, this::applyWriteSettings);
         config.onChange(Directives.AOF_TIMESTAMPS, this::applyWriteSettings);
         config.onChange(Directives.AOF_KEEPS_REPLACED, () -> {
-            if (core.aofBuffer().writeError().isEmpty() && !core.isLoading()) {
+            if (writePath.aofBuffer().writeError().isEmpty() && !dataset.state().isLoading()) {
                 rewrites.removeReplaced(() -> {});
                 boolean _ = jobs.await();
             }
@@ -86,7 +91,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
     }
 
     private void applyWriteSettings() throws ConfigException {
-        Settings settings = core.settings();
+        Settings settings = env.settings();
         boolean syncsAlways = settings.get(Directives.APPEND_FSYNC).equals("always")
                 && !settings.isOn(Directives.NO_FSYNC_ON_REWRITE);
         if (ports.isMember
@@ -95,11 +100,11 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             throw new ConfigException(
                     "change spec.durability first: with replicaset-durability quorum-fsync every write is fsynced");
         }
-        writer.updateBackPressure(core.clock().nanos());
+        writer.updateBackPressure(env.clock().nanos());
     }
 
     private void applyAppendOnly() throws ConfigException {
-        boolean isWanted = core.settings().isOn(Directives.APPEND_ONLY);
+        boolean isWanted = env.settings().isOn(Directives.APPEND_ONLY);
         if (isWanted == (writer.stage() != Stage.OFF)) {
             return;
         }
@@ -113,7 +118,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             writer.directory(configuredDirectory());
             writer.turnOn();
             rewrites.request();
-            core.log().notice("AOF background was scheduled: the AOF is durable once its base file is written");
+            env.log().notice("AOF background was scheduled: the AOF is durable once its base file is written");
         } else {
             flush();
             writer.turnOff();
@@ -122,7 +127,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
 
     private void flush() {
         if (!writer.flush()) {
-            core.log().warning("The AOF is missing the latest writes: flushing them to disk failed");
+            env.log().warning("The AOF is missing the latest writes: flushing them to disk failed");
         }
     }
 
@@ -139,7 +144,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             }
             writer.directory(configuredDirectory());
         }
-        core.diskOutranksMemory(false);
+        dataset.state().allowOverwritingFiles();
         rewrites.request();
         boolean begins = rewrites.isInProgress() && !isInTransaction;
         return "Background append only file rewriting " + (begins ? "started" : "scheduled");
@@ -151,10 +156,10 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             throw new ErrorReply("ERR This node belongs to a set, which depends on its data."
                     + " To load the AOF, restart the node");
         }
-        if (core.isLoading() || ports.loads.loading() != null || reload != null) {
+        if (dataset.state().isLoading() || ports.loads.loading() != null || reload != null) {
             throw ErrorReply.loading();
         }
-        reload = new AofReload(this);
+        reload = new AofReload(env, stats, dataset, writePath.aofBuffer(), memoryLimits, this);
         return reload;
     }
 
@@ -187,7 +192,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
 
     @Override
     public boolean awaitsFirstBase() {
-        return writer.isNew() && !core.isLoading();
+        return writer.isNew() && !dataset.state().isLoading();
     }
 
     @Override
@@ -199,7 +204,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
         if (writesBase && ports.isMember && writer.isStuck()) {
             // Appends are failing, so rewrite the AOF: startup prefers it to the final RDB, and a compact base file may
             // still fit on the disk.
-            writer.awaitBase(core.aofBuffer().writeError());
+            writer.awaitBase(writePath.aofBuffer().writeError());
         }
         if (writesBase && (writer.stage() == Stage.WITHOUT_BASE || writer.stage() == Stage.UNLISTED)) {
             rewrites.completeNow();
@@ -212,7 +217,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
     public void tick(long nowNanos) {
         writer.tick();
         // Do not schedule a rewrite on a disk that hangs.
-        if (core.aofBuffer().writeError().isEmpty() || jobs.areDone()) {
+        if (writePath.aofBuffer().writeError().isEmpty() || jobs.areDone()) {
             rewrites.tick(nowNanos);
         }
     }
@@ -251,7 +256,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
             lines.add("aof_current_size", writer.directory().bytes())
                     .add("aof_base_size", rewrites.baseBytes())
                     .add("aof_pending_rewrite", rewrites.isScheduled())
-                    .add("aof_buffer_length", core.aofBuffer().bytes())
+                    .add("aof_buffer_length", writePath.aofBuffer().bytes())
                     .add("aof_pending_bio_fsync", !jobs.areDone())
                     .add("aof_delayed_fsync", writer.delays());
         }

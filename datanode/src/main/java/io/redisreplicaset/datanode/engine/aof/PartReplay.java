@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.engine.MemoryPressure;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.NullConnection;
@@ -30,7 +34,7 @@ final class PartReplay {
     private static final long SLICE_NANOS = 5_000_000;
     private static final int FAILURES_LOGGED = 10;
 
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset; private final MemoryPressure pressure;
     private final Engine engine;
     private final AofPart part;
     private final SnapshotBlocks blocks;
@@ -48,17 +52,17 @@ final class PartReplay {
     private byte[] lastBlock = {};
     private long bytesGiven;
 
-    PartReplay(EngineCore core, AppendOnlyFile.Ports ports, AofPart part) throws IOException {
-        this.core = core;
+    PartReplay(Environment env, Dataset dataset, MemoryUse memoryUse, MemoryPressure pressure, AppendOnlyFile.Ports ports, AofPart part) throws IOException {
+        this.env = env; this.dataset = dataset; this.pressure = pressure;
         this.engine = ports.engine().get();
         this.part = part;
         this.blocks = ports.disk()
                 .read(part.directory().toString(), part.name(), () -> {})
                 .orElseThrow(() -> new IOException(part.name() + " no longer exists"));
-        this.client = new Client(0, new NullConnection("aof"), core.clock().unixMillis());
-        this.loadBudget = core.memoryUse().loadBudget();
+        this.client = new Client(0, new NullConnection("aof"), env.clock().unixMillis());
+        this.loadBudget = memoryUse.loadBudget();
         this.stopsAtFailure = ports.isMember()
-                || core.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("panic");
+                || env.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("panic");
         this.reader = readerFrom(0);
         client.kind(Client.Kind.UPSTREAM);
         if (part.beginsWithSnapshot()) {
@@ -72,7 +76,7 @@ final class PartReplay {
                 offset,
                 part.writtenBytes(),
                 Runtime.getRuntime().maxMemory() / 3 * 2,
-                core.pressure()::allocateForStream);
+                pressure::allocateForStream);
     }
 
     long offset() {
@@ -111,7 +115,7 @@ final class PartReplay {
     private void loadSnapshot(SnapshotLoad load) throws AofFormatException, Failure {
         SnapshotLoad.State state = load.runSlice();
         // Stay in the loading state: commands may follow the RDB preamble.
-        core.loading(true);
+        dataset.state().beginLoading();
         switch (state) {
             case LOADING -> {}
             case FAILED ->
@@ -129,10 +133,10 @@ final class PartReplay {
 
     /// @return whether the end of the file was reached
     private boolean runBlocks() throws IOException, AofFormatException, Failure {
-        long deadline = core.clock().nanos() + SLICE_NANOS;
+        long deadline = env.clock().nanos() + SLICE_NANOS;
         for (byte[] block = blocks.next(); block != null; block = blocks.next()) {
             runBlock(block);
-            if (core.clock().nanos() - deadline >= 0) {
+            if (env.clock().nanos() - deadline >= 0) {
                 return false;
             }
         }
@@ -165,7 +169,7 @@ final class PartReplay {
     }
 
     private void requireMemory() throws Failure {
-        Keyspace keyspace = core.keyspace();
+        Keyspace keyspace = dataset.keyspace();
         while (keyspace.memory().usedBytes() > loadBudget.mostBytes()) {
             if (!keyspace.hasPendingLazyFree() || keyspace.memory().hasSnapshot()) {
                 throw new Failure(loadBudget.refusal(keyspace.memory().usedBytes()), true);
@@ -190,7 +194,7 @@ final class PartReplay {
             throw new Failure(complaint, failed.lackedMemory());
         }
         if (failures++ < FAILURES_LOGGED) {
-            core.log().warning(complaint + ". Skipping the command");
+            env.log().warning(complaint + ". Skipping the command");
         }
     }
 

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.Client;
@@ -37,7 +40,7 @@ public final class BusyResponder {
         }
     }
 
-    private final EngineCore core;
+    private final Clock clock; private final BusyClock busy;
     private final InternalPassword password;
     private final MemberMachine machine;
     private final long detectionMillis;
@@ -45,18 +48,18 @@ public final class BusyResponder {
     /// The current replication offset, written by the main thread.
     private final AtomicLong streamOffset = new AtomicLong();
 
-    BusyResponder(EngineCore core, InternalPassword password, MemberMachine machine) {
-        this.core = core;
+    BusyResponder(Settings settings, Clock clock, BusyClock busy, ReplicationStream stream, InternalPassword password, MemberMachine machine) {
+        this.clock = clock; this.busy = busy;
         this.password = password;
         this.machine = machine;
-        this.detectionMillis = BusyLimits.of(core.settings()).detectionMillis();
-        core.stream().onOffset(streamOffset::setOpaque);
+        this.detectionMillis = BusyLimits.of(settings).detectionMillis();
+        stream.onOffset(streamOffset::setOpaque);
     }
 
     /// Whether the standby thread should answer heartbeats and status requests: the main thread is busy, and has
     /// published a status to answer from.
     public boolean isNeeded() {
-        return machine.snapshot() != null && core.busy().busyMillis(core.clock().nanos()) > 0;
+        return machine.snapshot() != null && busy.busyMillis(clock.nanos()) > 0;
     }
 
     /// Writes the reply to `request`.
@@ -105,10 +108,10 @@ public final class BusyResponder {
 
     private Optional<Login> answer(
             String subcommand, Request request, Login login, StatusSnapshot snapshot, RespWriter reply) {
-        long nowNanos = core.clock().nanos();
-        BusyClock clock = core.busy();
+        long nowNanos = clock.nanos();
+        
         if (subcommand.equals("status") && request.count() == 2) {
-            snapshot.writeStatus(reply, clock, nowNanos);
+            snapshot.writeStatus(reply, busy, nowNanos);
         } else if (subcommand.equals("watch") && request.count() == 2) {
             reply.ok();
             push("watching", login, reply);
@@ -116,8 +119,8 @@ public final class BusyResponder {
         } else if (subcommand.equals("heartbeat")
                 && request.count() == 6
                 && request.text(2).equals(snapshot.setId())) {
-            snapshot.writeHeartbeat(reply, streamOffset.getOpaque(), clock, nowNanos);
-        } else if (ROLE_CHANGES.contains(subcommand) && clock.absentMillis(nowNanos) >= detectionMillis) {
+            snapshot.writeHeartbeat(reply, streamOffset.getOpaque(), busy, nowNanos);
+        } else if (ROLE_CHANGES.contains(subcommand) && busy.absentMillis(nowNanos) >= detectionMillis) {
             reply.error("BUSY This data node is running a long command. Retry");
         } else {
             return Optional.empty();
@@ -131,7 +134,7 @@ public final class BusyResponder {
         if (snapshot != null) {
             reply.protocol(login.protocol());
             StatusWatchers.writeHeader(reply, event);
-            snapshot.writeStatus(reply, core.busy(), core.clock().nanos());
+            snapshot.writeStatus(reply, busy, clock.nanos());
         }
     }
 

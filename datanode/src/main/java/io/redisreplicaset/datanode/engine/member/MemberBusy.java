@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.ReplyGate;
+import io.redisreplicaset.datanode.config.Settings;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -15,7 +17,7 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     /// The status snapshot is refreshed at this interval even without an event.
     private static final long SNAPSHOT_NANOS = MILLISECONDS.toNanos(100);
 
-    private final EngineCore core;
+    private final Settings settings; private final BusyClock busy; private final ReplyGate replyGate;
     private final MemberMachine machine;
     private final BusyLimits limits;
     private long nextSnapshotNanos;
@@ -23,10 +25,10 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     /// True if status watchers may have seen a nonzero `busyMs` and still need the update that clears it.
     private boolean wasBusy;
 
-    MemberBusy(EngineCore core, MemberMachine machine) {
-        this.core = core;
+    MemberBusy(Settings settings, BusyClock busy, ReplyGate replyGate, MemberMachine machine) {
+        this.settings = settings; this.busy = busy; this.replyGate = replyGate;
         this.machine = machine;
-        this.limits = BusyLimits.of(core.settings());
+        this.limits = BusyLimits.of(settings);
     }
 
     /// Extends peer, replication and quorum timeouts after the main thread was blocked. Must not send anything,
@@ -42,7 +44,7 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         if (absentNanos >= MILLISECONDS.toNanos(limits.yieldAfterMillis())) {
             machine.ports().replication().resetLinkTimeouts();
         }
-        long quorumMillis = core.settings().whole(Directives.REPLICASET_QUORUM_MILLIS);
+        long quorumMillis = settings.whole(Directives.REPLICASET_QUORUM_MILLIS);
         if (absentNanos >= MILLISECONDS.toNanos(Math.min(limits.yieldAfterMillis(), quorumMillis / 2))) {
             extendReplyTimeouts(nowNanos);
         }
@@ -51,7 +53,7 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     /// Gives replies that wait for a quorum up to twice the busy timeout longer: a slow command runs once on the
     /// master, then again on the replicas.
     void extendReplyTimeouts(long nowNanos) {
-        core.replyGate().extendTimeouts(MILLISECONDS.toNanos(2 * limits.busyMillis()), nowNanos);
+        replyGate.extendTimeouts(MILLISECONDS.toNanos(2 * limits.busyMillis()), nowNanos);
     }
 
     void duringScript(long nowNanos) {
@@ -62,7 +64,7 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
     }
 
     void endOfIteration(long nowNanos) {
-        if (wasBusy && core.busy().busyMillis(nowNanos) == 0) {
+        if (wasBusy && busy.busyMillis(nowNanos) == 0) {
             wasBusy = false;
             machine.watchers().push("busy");
         }
@@ -97,7 +99,7 @@ final class MemberBusy implements ScriptMember, BusyClock.Listener {
         if (membership == null || nowNanos < membership.writesOpenUntilNanos()) {
             return false;
         }
-        core.busy().markResponsive(nowNanos);
+        busy.markResponsive(nowNanos);
         return membership.awaitsLease(nowNanos);
     }
 

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.NodeLog;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.SetMembership;
@@ -18,13 +21,13 @@ import java.util.Optional;
 /// Replication's interface to membership. It decides which upstream's data this node accepts, and which replicas may
 /// sync from it.
 final class MemberHistory implements SetMembership, SourcePorts.Member {
-    private final EngineCore core;
+    private final Clock clock; private final NodeLog log; private final Dataset dataset;
     private final InternalPassword password;
     private final MemberMachine machine;
     private boolean beganWithBackup;
 
-    MemberHistory(EngineCore core, InternalPassword password, MemberMachine machine) {
-        this.core = core;
+    MemberHistory(Clock clock, NodeLog log, Dataset dataset, InternalPassword password, MemberMachine machine) {
+        this.clock = clock; this.log = log; this.dataset = dataset;
         this.password = password;
         this.machine = machine;
     }
@@ -57,7 +60,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         // Report data that was only restored from a backup as empty, or the upstream would refuse to overwrite it with
         // a full sync. A node killed before its first save restarts with that backup.
         boolean isMereBackup = beganWithBackup && machine.membership().marker().isEmpty();
-        return Optional.of(replica().hello(core.holdsData() && !isMereBackup));
+        return Optional.of(replica().hello(dataset.holdsData() && !isMereBackup));
     }
 
     @Override
@@ -104,7 +107,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             replica().requireContinuedBy(HistoryMarker.parse(markerText));
             return true;
         } catch (IllegalArgumentException foreign) {
-            core.log().warning("Epoch marker refused: " + foreign.getMessage());
+            log.warning("Epoch marker refused: " + foreign.getMessage());
             return false;
         }
     }
@@ -121,14 +124,14 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             }
             boolean isTaken =
                     machine.membership().marker().filter(marker::equals).isPresent();
-            core.log()
+            log
                     .notice(
                             isTaken
                                     ? "Replication stream entered epoch " + marker.epoch() + " at offset " + endOffset
                                     : "Ignoring the epoch marker at offset " + endOffset + ": epoch " + marker.epoch() + " is implausibly high");
             return true;
         } catch (IllegalArgumentException foreign) {
-            core.log().warning("Epoch marker refused: " + foreign.getMessage());
+            log.warning("Epoch marker refused: " + foreign.getMessage());
             return false;
         }
     }
@@ -140,13 +143,13 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
 
     @Override
     public void onDataDiscarded() {
-        core.awaitsFullSync(true);
-        machine.applyEffects(replica().historyDiscarded(core.clock().nanos()));
+        dataset.state().memberDataDiscarded();
+        machine.applyEffects(replica().historyDiscarded(clock.nanos()));
     }
 
     @Override
     public void commandRefused() {
-        machine.applyEffects(replica().commandRefused(core.clock().nanos()));
+        machine.applyEffects(replica().commandRefused(clock.nanos()));
     }
 
     @Override
@@ -154,7 +157,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
         try {
             return replica().mayReplaceDataBy(marker.map(HistoryMarker::parse), offset);
         } catch (IllegalArgumentException malformed) {
-            core.log().warning("Snapshot refused: " + malformed.getMessage());
+            log.warning("Snapshot refused: " + malformed.getMessage());
             return false;
         }
     }
@@ -169,11 +172,11 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
     @Override
     public String onReplicaHello(ReplicaHello hello) {
         NodeMembership membership = machine.membership();
-        return switch (membership.onReplicaHello(hello, core.clock().nanos())) {
+        return switch (membership.onReplicaHello(hello, clock.nanos())) {
             case Outcome.Refused(String error) -> "-" + error;
             case Outcome.Accepted(List<Effect> effects) -> {
                 machine.applyEffects(effects);
-                core.runtimeState().replicaAttached();
+                dataset.runtimeState().replicaAttached();
                 yield "+REPLICASET " + membership.upstreamEpoch() + " " + membership.nodeId();
             }
         };
@@ -190,7 +193,7 @@ final class MemberHistory implements SetMembership, SourcePorts.Member {
             machine.applyEffects(machine.membership().acked(nodeId, epoch, offset));
             return true;
         } catch (IllegalArgumentException impossible) {
-            core.log().warning("Ack of " + nodeId + " refused: " + impossible.getMessage());
+            log.warning("Ack of " + nodeId + " refused: " + impossible.getMessage());
             return false;
         }
     }

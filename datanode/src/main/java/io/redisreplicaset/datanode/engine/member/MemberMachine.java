@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.engine.Diagnostics;
+import io.redisreplicaset.datanode.command.PubSub;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -29,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The state machine exists only once the data is loaded. Until then, commands that need it get -LOADING.
 final class MemberMachine {
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryUse memoryUse; private final PubSub pubSub;
     private final boolean holdsReplies;
     private final boolean waitsForDisk;
     private final StatusWatchers watchers;
@@ -46,11 +52,11 @@ final class MemberMachine {
     private long appendedEpoch;
     private @Nullable Importer importer;
 
-    MemberMachine(EngineCore core, MembershipConfig config) {
-        this.core = core;
+    MemberMachine(Environment env, Diagnostics diagnostics, Dataset dataset, WritePath writePath, MemoryUse memoryUse, PubSub pubSub, MembershipConfig config) {
+        this.env = env; this.diagnostics = diagnostics; this.dataset = dataset; this.writePath = writePath; this.memoryUse = memoryUse; this.pubSub = pubSub;
         this.holdsReplies = config.holdsReplies();
         this.waitsForDisk = config.waitsForDisk();
-        this.watchers = new StatusWatchers(core, this::writeStatus, this::publishStatus);
+        this.watchers = new StatusWatchers(env.clock(), env.log(), this::writeStatus, this::publishStatus);
         this.serving = new ServingClock(holdsReplies);
     }
 
@@ -58,7 +64,7 @@ final class MemberMachine {
         ports = all;
         MemberDisk disk = all.disk();
         meta = new MetaWriter(
-                disk.store(), disk.worker(), disk.mainThread(), core.clock(), core.log(), this::onMetaPersisted);
+                disk.store(), disk.worker(), disk.mainThread(), env.clock(), env.log(), this::onMetaPersisted);
     }
 
     void connect(Importer ofSource) {
@@ -77,7 +83,7 @@ final class MemberMachine {
 
     void begin(NodeMembership.Boot boot) {
         membership = boot.membership();
-        core.replyGate().on(holdsReplies);
+        writePath.replyGate().on(holdsReplies);
         applyEffects(boot.effects());
     }
 
@@ -85,7 +91,7 @@ final class MemberMachine {
     NodeMembership membership() {
         NodeMembership running = membershipIfLoaded();
         if (running == null) {
-            throw new ErrorReply("LOADING " + core.loadProgress().text());
+            throw new ErrorReply("LOADING " + dataset.loadProgress().text());
         }
         return running;
     }
@@ -94,7 +100,7 @@ final class MemberMachine {
     /// replication offset, so that no status or role change misses the latest writes.
     @Nullable
     NodeMembership membershipIfLoaded() {
-        long offset = core.stream().offset();
+        long offset = writePath.stream().offset();
         if (membership != null && offset != appendedOffset && membership.isOrWasMaster()) {
             appendedOffset = offset;
             membership.appended(offset);
@@ -135,21 +141,21 @@ final class MemberMachine {
 
     void publishStatus() {
         if (membership != null) {
-            StatusSnapshot _ = takeSnapshot(core.clock().nanos());
+            StatusSnapshot _ = takeSnapshot(env.clock().nanos());
         }
     }
 
     void writeStatus(RespWriter reply) {
-        long nowNanos = core.clock().nanos();
-        takeSnapshot(nowNanos).writeStatus(reply, core.busy(), nowNanos);
+        long nowNanos = env.clock().nanos();
+        takeSnapshot(nowNanos).writeStatus(reply, diagnostics.busy(), nowNanos);
     }
 
     Activity activity(long nowNanos) {
-        return Activity.of(core.busy(), ports().replication().link(), nowNanos);
+        return Activity.of(diagnostics.busy(), ports().replication().link(), nowNanos);
     }
 
     private StatusSnapshot takeSnapshot(long nowNanos) {
-        core.busy().markResponsive(nowNanos);
+        diagnostics.busy().markResponsive(nowNanos);
         MetaQueue promises = disk();
         String trouble = promises.lastError().isEmpty() ? ports().saves().lastError() : promises.lastError();
         MembershipStatus status = membership().status(nowNanos);
@@ -158,7 +164,7 @@ final class MemberMachine {
                 scratch,
                 status,
                 new MemberStatus.Timing(membership().heardMaster(nowNanos), serving.servingMillis(status, nowNanos)),
-                core,
+                env.settings(), diagnostics, dataset, memoryUse,
                 ports().replication(),
                 new DiskReport(
                         promises.canPromise(),
@@ -178,7 +184,7 @@ final class MemberMachine {
     }
 
     private boolean lacksBase() {
-        return waitsForDisk && core.aofBuffer().file().syncedOffset() < 0;
+        return waitsForDisk && writePath.aofBuffer().file().syncedOffset() < 0;
     }
 
     // ------------------------------------------------------------------ effects
@@ -204,7 +210,7 @@ final class MemberMachine {
         switch (effect) {
             case Effect.PersistMeta(NodeMeta wanted) -> persist(wanted);
             case Effect.DropClients(String error) -> {
-                core.log().notice("Disconnecting clients: " + error);
+                env.log().notice("Disconnecting clients: " + error);
                 ports().clients().dropClients(error);
             }
             case Effect.HandOffClients(String error) -> {
@@ -215,21 +221,21 @@ final class MemberMachine {
             case Effect.ConnectUpstream(var upstream) -> ports().replication().connectUpstream(upstream);
             case Effect.ShiftReplicationId() -> {
                 // A promoted node's data is authoritative, so it no longer waits for a full sync.
-                core.awaitsFullSync(false);
+                dataset.state().memberPromoted();
                 ports().replication().shiftReplicationId();
-                core.runtimeState().promoted();
+                dataset.runtimeState().promoted();
             }
             case Effect.AppendMarker(HistoryMarker marker) -> appendMarker(marker);
             case Effect.ExchangeHeartbeats(var peers) -> ports().heartbeats().exchangeWith(peers);
             case Effect.SaveSnapshot() -> save();
             case Effect.Notify(StatusEvent event) -> announce(event);
-            case Effect.Log(ClientStatusMessage news) -> core.log().notice(news.message());
+            case Effect.Log(ClientStatusMessage news) -> env.log().notice(news.message());
         }
     }
 
     private void announce(StatusEvent event) {
         if (event == StatusEvent.COMMITTED) {
-            serving.markerCommitted(appendedEpoch, core.clock().nanos());
+            serving.markerCommitted(appendedEpoch, env.clock().nanos());
         }
         watchers.push(event.word());
     }
@@ -248,7 +254,7 @@ final class MemberMachine {
 
     /// Called once `node.meta` is on disk, to send the replies and acknowledgements that waited for it.
     private void onMetaPersisted(NodeMeta written) {
-        applyEffects(membership().persisted(written, core.clock().nanos()));
+        applyEffects(membership().persisted(written, env.clock().nanos()));
         ports().replication().ackSoon();
     }
 
@@ -262,25 +268,25 @@ final class MemberMachine {
 
     private void appendMarker(HistoryMarker marker) {
         MemberReplication replication = ports().replication();
-        core.beginsMastership(new Succession(
-                replication.replicationId(), replication.secondReplicationId(), replication.secondOffset() - 1));
+        writePath.mastership().begin(new Succession(
+                replication.replicationId(), replication.secondReplicationId(), replication.secondOffset() - 1)); pubSub.recent().keepFrom(writePath.stream().offset(), env.clock().nanos());
         long end = replication.appendMarker(marker);
         appendedOffset = end;
         if (marker.epoch() != appendedEpoch) {
             appendedEpoch = marker.epoch();
-            core.log()
+            env.log()
                     .notice("Master of epoch " + marker.epoch() + ", offset " + end + ", "
                             + marker.voters().size() + " voters, write quorum " + marker.writeQuorum());
         }
-        serving.markerAppended(marker.epoch(), core.clock().nanos());
-        applyEffects(membership().markerAppended(end, core.clock().nanos()));
+        serving.markerAppended(marker.epoch(), env.clock().nanos());
+        applyEffects(membership().markerAppended(end, env.clock().nanos()));
     }
 
     // ------------------------------------------------------------------ event loop
 
     private void releaseReplies() {
         if (holdsReplies && membership != null) {
-            core.replyGate().committed(membership.repliesReleasedUpToOffset(), membership.announceableOffset());
+            writePath.replyGate().committed(membership.repliesReleasedUpToOffset(), membership.announceableOffset());
         }
     }
 
@@ -294,7 +300,7 @@ final class MemberMachine {
         }
         lackedBase = lacksBase();
         watchers.keepAlive(nowNanos);
-        core.pubSub().recent().expire(nowNanos);
+        pubSub.recent().expire(nowNanos);
     }
 
     /// Stops membership for a graceful shutdown, blocking on the disk.

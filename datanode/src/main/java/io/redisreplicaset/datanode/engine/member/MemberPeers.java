@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.membership.HeartbeatAnswer;
@@ -10,7 +11,7 @@ import java.util.Map;
 
 /// Handles heartbeat replies from peers, and detects when a peer has timed out.
 final class MemberPeers implements Heartbeats.Listener {
-    private final EngineCore core;
+    private final Clock clock;
     private final MemberMachine machine;
     private final MemberBusy busy;
     private long nextSuspicionNanos = Long.MAX_VALUE;
@@ -18,21 +19,21 @@ final class MemberPeers implements Heartbeats.Listener {
     /// By peer name: when its heartbeat connection first failed. Holds only peers that have not answered since.
     private final Map<String, Long> lostAtNanos = new HashMap<>();
 
-    MemberPeers(EngineCore core, MemberMachine machine, MemberBusy busy) {
+    MemberPeers(Clock clock, MemberMachine machine, MemberBusy busy) {
         this.busy = busy;
-        this.core = core;
+        this.clock = clock;
         this.machine = machine;
     }
 
     @Override
     public List<String> requestArguments() {
-        var status = machine.membership().status(core.clock().nanos());
+        var status = machine.membership().status(clock.nanos());
         return List.of(status.setId(), status.nodeId(), status.name(), Long.toString(status.promisedEpoch()));
     }
 
     @Override
     public void answered(String peerName, long askedAtNanos, HeartbeatAnswer answer) {
-        long now = core.clock().nanos();
+        long now = clock.nanos();
         NodeMembership membership = machine.membership();
         machine.applyEffects(membership.heartbeatAnswered(peerName, askedAtNanos, answer, now));
         Long lostAt = lostAtNanos.remove(peerName);
@@ -56,7 +57,7 @@ final class MemberPeers implements Heartbeats.Listener {
 
     @Override
     public void disconnected(String peerName) {
-        lostAtNanos.putIfAbsent(peerName, core.clock().nanos());
+        lostAtNanos.putIfAbsent(peerName, clock.nanos());
         machine.applyEffects(machine.membership().peerDisconnected(peerName));
     }
 

@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.LoadProgress;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.engine.Diagnostics;
+import io.redisreplicaset.datanode.engine.DatasetState;
 
 import io.redisreplicaset.datanode.command.ServerVersion;
 import io.redisreplicaset.datanode.config.Directives;
@@ -28,7 +34,7 @@ final class MemberStatus {
             RespWriter reply,
             MembershipStatus status,
             Timing timing,
-            EngineCore core,
+            Settings settings, Diagnostics diagnostics, Dataset dataset, MemoryUse memoryUse,
             MemberReplication replication,
             DiskReport disk,
             Optional<SourceReport> source) {
@@ -36,7 +42,7 @@ final class MemberStatus {
         fields.text("setId", status.setId());
         fields.text("nodeId", status.nodeId());
         fields.text("name", status.name());
-        fields.text("runId", core.runId());
+        fields.text("runId", diagnostics.identity().runId());
         fields.text("version", ServerVersion.ours());
         fields.text("role", status.role().word());
         fields.whole("promisedEpoch", status.promisedEpoch());
@@ -53,9 +59,9 @@ final class MemberStatus {
         fields.whole("secondOffset", replication.secondOffset());
         fields.whole("offset", status.offset());
         fields.flag("intact", status.intact());
-        fields.flag("empty", !core.holdsData());
-        fields.flag("loading", core.isLoading());
-        fields.whole("loadedPercent", loadedPercent(core));
+        fields.flag("empty", !dataset.holdsData());
+        fields.flag("loading", dataset.state().isLoading());
+        fields.whole("loadedPercent", loadedPercent(dataset.state(), dataset.loadProgress()));
         fields.text(
                 "upstream",
                 status.upstream().map(up -> up.host() + ":" + up.port()).orElse(""));
@@ -67,8 +73,8 @@ final class MemberStatus {
         fields.flag("writesOpen", status.writesOpen());
         fields.flag("paused", status.paused());
         fields.flag("shuttingDown", status.shuttingDown());
-        fields.whole("priority", core.settings().whole(Directives.REPLICA_PRIORITY));
-        fields.text("durability", core.settings().get(Directives.REPLICASET_DURABILITY));
+        fields.whole("priority", settings.whole(Directives.REPLICA_PRIORITY));
+        fields.text("durability", settings.get(Directives.REPLICASET_DURABILITY));
         fields.flag("canPromise", disk.canPromise());
         fields.text("diskError", disk.error());
         fields.flag("awaitsDisk", disk.isAwaited());
@@ -78,23 +84,23 @@ final class MemberStatus {
         fields.whole("heardMasterEpoch", timing.heardMaster().epoch());
         fields.whole("heardMasterMs", timing.heardMaster().agoMillis());
         fields.whole("servingMs", timing.servingMillis());
-        fields.whole("usedMemory", core.memoryUse().usedBytes());
-        fields.whole("maxMemory", core.memoryUse().maxBytes());
-        fields.whole("configuredMaxMemory", core.memoryUse().configuredBytes());
-        fields.whole("memoryLimit", core.memoryUse().containerLimitBytes());
-        fields.flag("memoryFull", core.memoryUse().isFull());
-        certificates(fields, core.certificates());
-        fields.texts("runtimeSettings", core.runtimeChanges().settings());
-        fields.texts("runtimeUsers", core.runtimeChanges().users());
+        fields.whole("usedMemory", memoryUse.usedBytes());
+        fields.whole("maxMemory", memoryUse.maxBytes());
+        fields.whole("configuredMaxMemory", memoryUse.configuredBytes());
+        fields.whole("memoryLimit", memoryUse.containerLimitBytes());
+        fields.flag("memoryFull", memoryUse.isFull());
+        certificates(fields, diagnostics.identity().certificates());
+        fields.texts("runtimeSettings", diagnostics.runtimeChanges().settings());
+        fields.texts("runtimeUsers", diagnostics.runtimeChanges().users());
         replicas(fields.field("replicas"), replication);
         peers(fields.field("peers"), status.peers());
         source.ifPresent(report -> report.write(fields));
         fields.end();
     }
 
-    private static int loadedPercent(EngineCore core) {
-        int percent = core.loadProgress().percent();
-        boolean hasNotBegun = core.isLoading() && percent == 100;
+    private static int loadedPercent(DatasetState datasetState, LoadProgress loadProgress) {
+        int percent = loadProgress.percent();
+        boolean hasNotBegun = datasetState.isLoading() && percent == 100;
         return hasNotBegun ? 0 : percent;
     }
 

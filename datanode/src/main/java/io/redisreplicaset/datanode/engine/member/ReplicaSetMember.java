@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.ClientState;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.engine.Diagnostics;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.MembershipControl;
@@ -63,7 +69,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         void carryClients();
     }
 
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientState clientState;
     private final MembershipConfig config;
     private final MemberMachine machine;
     private final MemberHistory history;
@@ -77,16 +83,16 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     private long storedEpoch;
 
     public ReplicaSetMember(EngineCore core, MembershipConfig config, InternalPassword password) {
-        this.core = core;
+        this.env = core.env(); this.diagnostics = core.diagnostics(); this.dataset = core.dataset(); this.writePath = core.writePath(); this.memoryLimits = core.memoryLimits(); this.clientState = core.clientState();
         this.config = config;
-        machine = new MemberMachine(core, config);
-        history = new MemberHistory(core, password, machine);
-        busy = new MemberBusy(core, machine);
-        core.busy().onReturn(busy);
-        responder = new BusyResponder(core, password, machine);
-        peers = new MemberPeers(core, machine, busy);
-        command = new ReplicasetCommand(core, password, machine);
-        core.runtimeState().enable(this::replicatesRuntimeState);
+        machine = new MemberMachine(env, diagnostics, dataset, writePath, memoryLimits.use(), clientState.pubSub(), config);
+        history = new MemberHistory(env.clock(), env.log(), dataset, password, machine);
+        busy = new MemberBusy(env.settings(), diagnostics.busy(), writePath.replyGate(), machine);
+        diagnostics.busy().onReturn(busy);
+        responder = new BusyResponder(env.settings(), env.clock(), diagnostics.busy(), writePath.stream(), password, machine);
+        peers = new MemberPeers(env.clock(), machine, busy);
+        command = new ReplicasetCommand(env.clock(), password, machine);
+        dataset.runtimeState().enable(this::replicatesRuntimeState);
     }
 
     /// Whether SCRIPT LOAD and `notify-keyspace-events` changes are replicated like writes. It stays true for a
@@ -110,10 +116,10 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
     /// Injects the dependencies for replicating from an external source.
     public void connect(SourcePorts ports) {
-        Importer importer = new Importer(core, ports, history);
+        Importer importer = new Importer(env, diagnostics.stats(), dataset, writePath, memoryLimits.pressure(), clientState.clients(), ports, history);
         machine.connect(importer);
         command.connect(
-                new SourceCommand(core, history, importer, command.password().orElseThrow()));
+                new SourceCommand(dataset, history, importer, command.password().orElseThrow()));
     }
 
     /// Starts membership once the data is loaded.
@@ -121,9 +127,9 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     /// @param meta the stored `node.meta`; empty on a new disk
     /// @throws IllegalArgumentException the data directory belongs to another replica set
     public void boot(Optional<NodeMeta> meta, LoadedHistory loaded) {
-        NodeMembership.Boot boot = NodeMembership.boot(config, meta, core.newId(), loaded);
+        NodeMembership.Boot boot = NodeMembership.boot(config, meta, env.newId(), loaded);
         machine.begin(boot);
-        core.log()
+        env.log()
                 .notice("Member of set " + config.setId() + " as " + config.name() + ", node id "
                         + boot.membership().nodeId() + ", "
                         + boot.membership().role().word());
@@ -169,7 +175,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
     /// How long this data node has been busy or stalled.
     public Activity activity() {
-        return machine.activity(core.clock().nanos());
+        return machine.activity(env.clock().nanos());
     }
 
     /// The responder that the standby thread uses while the main thread is busy.
@@ -185,7 +191,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     /// The membership status; empty until the data is loaded.
     public Optional<MembershipStatus> status() {
         return Optional.ofNullable(machine.membershipIfLoaded())
-                .map(membership -> membership.status(core.clock().nanos()));
+                .map(membership -> membership.status(env.clock().nanos()));
     }
 
     /// The import status; empty unless this is the master of a replica set with an external source.
@@ -198,7 +204,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         NodeMembership membership = machine.membershipIfLoaded();
         return membership == null
                 ? new MasterRoute.Nowhere()
-                : membership.masterRoute(core.clock().nanos());
+                : membership.masterRoute(env.clock().nanos());
     }
 
     @Override
@@ -206,9 +212,9 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
         if (section.equals("replicaset")) {
             status().ifPresent(status -> MemberStatus.describe(lines, status));
             LinkReport link = machine.ports().replication().link();
-            lines.add("busy_ms", core.busy().busyMillis(core.clock().nanos()))
-                    .add("busy_total_ms", core.stats().busyMillis)
-                    .add("scripts_killed", core.stats().scriptsKilled)
+            lines.add("busy_ms", diagnostics.busy().busyMillis(env.clock().nanos()))
+                    .add("busy_total_ms", diagnostics.stats().busyMillis)
+                    .add("scripts_killed", diagnostics.stats().scriptsKilled)
                     .add("stalled_ms", link.stalledMillis())
                     .add("stall_reason", link.stallReason());
             source().ifPresent(report -> report.describe(lines));
@@ -251,7 +257,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
 
     @Override
     public void tick(long nowNanos) {
-        core.runtimeState().tick();
+        dataset.runtimeState().tick();
         Importer importer = machine.importer();
         if (importer != null) {
             importer.tick(nowNanos);

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.acl.InternalUser;
 import io.redisreplicaset.datanode.command.BlockReason;
@@ -29,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The REPLICASET command: permission checks, argument parsing and deferred replies. See `docs/node-protocol.md`.
 final class ReplicasetCommand implements MembershipControl {
-    private final EngineCore core;
+    private final Clock clock;
     private final InternalPassword password;
     private final MemberMachine machine;
     private @Nullable SourceCommand source;
 
-    ReplicasetCommand(EngineCore core, InternalPassword password, MemberMachine machine) {
-        this.core = core;
+    ReplicasetCommand(Clock clock, InternalPassword password, MemberMachine machine) {
+        this.clock = clock;
         this.password = password;
         this.machine = machine;
     }
@@ -67,7 +68,7 @@ final class ReplicasetCommand implements MembershipControl {
         if (in.node().scripts().isBusyChanging() && beginsRole(in)) {
             throw in.node().scripts().busy();
         }
-        run(machine.membership().commands(), in, core.clock().nanos());
+        run(machine.membership().commands(), in, clock.nanos());
     }
 
     private static void requirePermission(Invocation in) {

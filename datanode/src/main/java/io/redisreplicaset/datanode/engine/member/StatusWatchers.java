@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -15,7 +17,7 @@ final class StatusWatchers {
 
     private static final long ALIVE_NANOS = 1_000_000_000L;
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeLog log;
     private final Consumer<RespWriter> status;
     private final Runnable publish;
     private final List<Client> watchers = new ArrayList<>();
@@ -24,9 +26,9 @@ final class StatusWatchers {
 
     /// @param status refreshes the status snapshot and writes it to a reply
     /// @param publish only refreshes the snapshot
-    StatusWatchers(EngineCore core, Consumer<RespWriter> status, Runnable publish) {
+    StatusWatchers(Clock clock, NodeLog log, Consumer<RespWriter> status, Runnable publish) {
         this.publish = publish;
-        this.core = core;
+        this.clock = clock; this.log = log;
         this.status = status;
     }
 
@@ -48,7 +50,7 @@ final class StatusWatchers {
     }
 
     void push(String event) {
-        lastPushNanos = core.clock().nanos();
+        lastPushNanos = clock.nanos();
         if (watchers.isEmpty()) {
             publish.run();
         }
@@ -72,7 +74,7 @@ final class StatusWatchers {
 
     private void push(Client watcher, String event) {
         if (watcher.connection().pendingBytes() > MAX_PENDING_BYTES) {
-            core.log()
+            log
                     .warning("Disconnecting REPLICASET WATCH client " + watcher.connection().remoteAddress() + ": too much unread output");
             watcher.connection().close();
             return;

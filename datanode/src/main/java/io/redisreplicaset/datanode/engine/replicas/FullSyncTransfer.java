@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///   WAITING --first bytes written (all bytes, if the length is sent first)--> SENDING --last byte sent--> SENT
 /// ```
 final class FullSyncTransfer {
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats;
     private final ReplicaPeer replica;
     private final SnapshotTail tail;
 
@@ -23,11 +25,11 @@ final class FullSyncTransfer {
 
     private boolean isBegun;
 
-    FullSyncTransfer(EngineCore core, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
-        this.core = core;
+    FullSyncTransfer(Environment env, NodeStats stats, ReplicaPeer replica, SnapshotTail tail, boolean isSentWhileWritten) {
+        this.env = env; this.stats = stats;
         this.replica = replica;
         this.tail = tail;
-        this.mark = isSentWhileWritten ? new SnapshotFraming.UntilMark(core.newId()) : null;
+        this.mark = isSentWhileWritten ? new SnapshotFraming.UntilMark(env.newId()) : null;
     }
 
     ReplicaPeer replica() {
@@ -76,13 +78,13 @@ final class FullSyncTransfer {
         if (!isBegun) {
             isBegun = true;
             SnapshotFraming framing = mark == null ? new SnapshotFraming.OfLength(tail.length()) : mark;
-            replica.attachedSession().snapshotBegan(framing, core.clock().nanos());
+            replica.attachedSession().snapshotBegan(framing, env.clock().nanos());
             write(Unpooled.copiedBuffer(framing.header() + "\r\n", StandardCharsets.ISO_8859_1));
         }
     }
 
     private void write(ByteBuf bytes) {
-        core.stats().replicationOutputBytes += bytes.readableBytes();
+        stats.replicationOutputBytes += bytes.readableBytes();
         replica.output().write(bytes);
     }
 

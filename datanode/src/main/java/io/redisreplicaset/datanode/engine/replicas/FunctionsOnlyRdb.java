@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.Functions;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,12 +13,12 @@ import io.redisreplicaset.datanode.persistence.rdb.RdbWriter;
 final class FunctionsOnlyRdb {
     private FunctionsOnlyRdb() {}
 
-    static ByteBuf bytes(EngineCore core, RdbMetadataSource facts, boolean withFunctions) {
+    static ByteBuf bytes(Clock clock, Functions functions, RdbMetadataSource facts, boolean withFunctions) {
         RdbWriter writer = new RdbWriter(false, true);
         writer.begin();
-        SnapshotAux.write(writer, facts, core.clock().unixMillis(), 0);
+        SnapshotAux.write(writer, facts, clock.unixMillis(), 0);
         if (withFunctions) {
-            core.functions().write(writer);
+            functions.write(writer);
         }
         writer.end();
         return Unpooled.copiedBuffer(writer.buffer(), 0, writer.size());

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.ErrorReply;
@@ -17,13 +20,13 @@ import java.util.Optional;
 public final class PsyncHandler {
     private static final int PSYNC_ARGUMENTS = 3;
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeLog log; private final NodeStats stats;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final SetMembership membership;
 
-    public PsyncHandler(EngineCore core, ReplicationLineage lineage, ReplicaRegistry roster, SetMembership membership) {
-        this.core = core;
+    public PsyncHandler(Clock clock, NodeLog log, NodeStats stats, ReplicationLineage lineage, ReplicaRegistry roster, SetMembership membership) {
+        this.clock = clock; this.log = log; this.stats = stats;
         this.lineage = lineage;
         this.roster = roster;
         this.membership = membership;
@@ -63,7 +66,7 @@ public final class PsyncHandler {
 
     private PsyncVerdict judge(Invocation in, ReplicaPeer peer) {
         if (!in.request().isLong(2)) {
-            core.log().warning("Replica " + peer.name() + " asks for synchronization but with a wrong offset");
+            log.warning("Replica " + peer.name() + " asks for synchronization but with a wrong offset");
             throw ErrorReply.notAnInteger();
         }
         String id = in.text(1);
@@ -78,12 +81,12 @@ public final class PsyncHandler {
 
     private void resume(ReplicaPeer peer, long from) {
         roster.attach(peer);
-        peer.resumes(lineage.stream().cursorAt(from), core.clock().nanos());
-        core.stats().partialSyncs++;
+        peer.resumes(lineage.stream().cursorAt(from), clock.nanos());
+        stats.partialSyncs++;
         String line = peer.supportsPsync2 ? "+CONTINUE " + lineage.history().id() + "\r\n" : "+CONTINUE\r\n";
         byte[] bytes = Ascii.bytes(line);
         peer.client().connection().send(bytes, 0, bytes.length);
-        core.log()
+        log
                 .notice("Partial resynchronization with replica " + peer.name() + ": resuming from offset " + from
                         + ", " + (lineage.offset() - from + 1) + " bytes of backlog to send");
     }
@@ -95,21 +98,21 @@ public final class PsyncHandler {
             Optional<String> refusal =
                     membership.refusalOfFullSync(hello, saysWhere ? in.request().asLong(2) - 1 : -1);
             if (refusal.isPresent()) {
-                core.log().warning("Full sync refused to replica " + peer.name() + ": " + refusal.get());
+                log.warning("Full sync refused to replica " + peer.name() + ": " + refusal.get());
                 throw new ErrorReply(refusal.get());
             }
         }
         if (why != PsyncVerdict.Reason.ASKED_FOR_EVERYTHING) {
-            core.stats().refusedPartialSyncs++;
+            stats.refusedPartialSyncs++;
         }
-        core.stats().fullSyncs++;
-        core.log().notice("Full resync requested by replica " + peer.name() + ": " + why.sentence());
+        stats.fullSyncs++;
+        log.notice("Full resync requested by replica " + peer.name() + ": " + why.sentence());
         if (membership.isMember()) {
             lineage.createBacklogWithCurrentId();
         } else {
             lineage.keep();
         }
         roster.attach(peer);
-        peer.awaitsSnapshot(bySync, core.clock().nanos());
+        peer.awaitsSnapshot(bySync, clock.nanos());
     }
 }

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.WritePath;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -25,13 +28,13 @@ final class ReplicaBackPressure {
 
     private static final long PACE_CHECK_NANOS = 5_000_000;
 
-    private final EngineCore core;
+    private final Environment env; private final WritePath writePath; private final MemoryUse memoryUse;
     private final FlowControl flow = new FlowControl();
     private final ReplicaPacing pacing = new ReplicaPacing();
     private boolean isQuorum;
 
-    ReplicaBackPressure(EngineCore core) {
-        this.core = core;
+    ReplicaBackPressure(Environment env, WritePath writePath, MemoryUse memoryUse) {
+        this.env = env; this.writePath = writePath; this.memoryUse = memoryUse;
     }
 
     boolean hasDroppedMembers(long nowNanos) {
@@ -40,7 +43,7 @@ final class ReplicaBackPressure {
 
     void off() {
         isQuorum = false;
-        core.backPressure().limit(Long.MAX_VALUE, false);
+        writePath.backPressure().limit(Long.MAX_VALUE, false);
     }
 
     void update(List<ReplicaPeer> replicas, OutputLimitWatch.Limits limits, long commitOffset, long nowNanos) {
@@ -48,7 +51,7 @@ final class ReplicaBackPressure {
         long hard = Math.min(
                 MAX_LIMIT_BYTES,
                 Math.min(
-                        core.memoryUse().bufferLimits().outputBytes(),
+                        memoryUse.bufferLimits().outputBytes(),
                         Math.max(limits.hardBytes(), limits.backlogBytes())));
         long soft =
                 limits.softBytes() == 0 ? hard : Math.min(hard, Math.max(limits.softBytes(), limits.backlogBytes()));
@@ -60,12 +63,12 @@ final class ReplicaBackPressure {
         // Count unacknowledged bytes from the quorum's offset, or from the promotion offset on a new master that has no
         // quorum yet.
         long base = isQuorum
-                ? Math.max(commitOffset, core.succession().previousEnd())
-                : core.stream().offset();
-        long limit = flow.update(core.stream().offset(), base, soft / WINDOW_DIVISOR, pace, nowNanos);
-        long timeoutNanos = MILLISECONDS.toNanos(core.settings().whole(Directives.REPLICASET_QUORUM_MILLIS))
-                + core.replyGate().extensionNanos(nowNanos);
-        core.backPressure().limit(limit, flow.stuckNanos() > timeoutNanos && !core.isNewMaster(nowNanos));
+                ? Math.max(commitOffset, writePath.mastership().succession().previousEnd())
+                : writePath.stream().offset();
+        long limit = flow.update(writePath.stream().offset(), base, soft / WINDOW_DIVISOR, pace, nowNanos);
+        long timeoutNanos = MILLISECONDS.toNanos(env.settings().whole(Directives.REPLICASET_QUORUM_MILLIS))
+                + writePath.replyGate().extensionNanos(nowNanos);
+        writePath.backPressure().limit(limit, flow.stuckNanos() > timeoutNanos && !writePath.mastership().isNew(nowNanos));
     }
 
     private long paceFor(ReplicaPeer peer, long threshold, long hard, long nowNanos) {
@@ -74,7 +77,7 @@ final class ReplicaBackPressure {
             return FlowControl.UNPACED;
         }
         if (peer.heldBytes() <= threshold) {
-            if (core.stream().offset() - peer.attachedSession().ackedOffset() <= threshold) {
+            if (writePath.stream().offset() - peer.attachedSession().ackedOffset() <= threshold) {
                 pacing.caughtUp(member.nodeId());
             }
             return FlowControl.UNPACED;
@@ -82,7 +85,7 @@ final class ReplicaBackPressure {
         long pace = pacing.bytesPerSecond(member.nodeId(), hard - threshold, nowNanos);
         if (pace != FlowControl.UNPACED && !peer.hasSlowedWriters) {
             peer.hasSlowedWriters = true;
-            core.log()
+            env.log()
                     .notice("Writes are slowed to " + pace + " bytes a second while replica " + peer.name()
                             + " is more than " + threshold + " bytes behind");
         }
@@ -91,7 +94,7 @@ final class ReplicaBackPressure {
 
     void droppedAtLimit(ReplicaPeer peer) {
         if (peer.hello != null) {
-            pacing.dropped(peer.hello.nodeId(), core.clock().nanos());
+            pacing.dropped(peer.hello.nodeId(), env.clock().nanos());
         }
     }
 
@@ -104,6 +107,6 @@ final class ReplicaBackPressure {
     /// Nanoseconds until rate-limited writers must be rechecked. Writers that wait for a quorum need no timer,
     /// because the next ack wakes the event loop.
     long nanosUntilNextRun() {
-        return flow.isPaced() && core.backPressure().isAtLimit() ? PACE_CHECK_NANOS : Long.MAX_VALUE;
+        return flow.isPaced() && writePath.backPressure().isAtLimit() ? PACE_CHECK_NANOS : Long.MAX_VALUE;
     }
 }

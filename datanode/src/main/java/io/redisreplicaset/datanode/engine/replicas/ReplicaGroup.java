@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.persistence.disk.SharedSnapshotFile;
@@ -22,9 +24,9 @@ final class ReplicaGroup {
         return nextOffset;
     }
 
-    void add(EngineCore core, ReplicaPeer replica, boolean isSentWhileWritten) {
+    void add(Environment env, NodeStats stats, ReplicaPeer replica, boolean isSentWhileWritten) {
         // The empty callback only wakes the main thread, which then continues the transfer.
-        FullSyncTransfer copy = new FullSyncTransfer(core, replica, file.tail(() -> {}), isSentWhileWritten);
+        FullSyncTransfer copy = new FullSyncTransfer(env, stats, replica, file.tail(() -> {}), isSentWhileWritten);
         replica.setTransfer(copy);
         underWay.add(copy);
     }

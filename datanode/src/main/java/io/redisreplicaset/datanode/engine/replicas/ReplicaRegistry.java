@@ -1,4 +1,9 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -33,7 +38,7 @@ public final class ReplicaRegistry {
     /// Disconnecting a replica must free at least this much memory to be worth a full sync.
     private static final long MIN_RECOVERED_BYTES = 4 << 20;
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Keyspace keyspace; private final WritePath writePath; private final MemoryLimits memoryLimits;
     private final ReplicaOutput.Source outputs;
     private final ReplicaBackPressure backPressure;
 
@@ -55,13 +60,13 @@ public final class ReplicaRegistry {
     /// The last offset at which the replication stream may contain hash field TTL commands.
     private long lastFieldTtlOffset = -1;
 
-    public ReplicaRegistry(EngineCore core, ReplicaOutput.Source outputs) {
-        this.core = core;
+    public ReplicaRegistry(Environment env, NodeStats stats, Keyspace keyspace, WritePath writePath, MemoryLimits memoryLimits, ReplicaOutput.Source outputs) {
+        this.env = env; this.stats = stats; this.keyspace = keyspace; this.writePath = writePath; this.memoryLimits = memoryLimits;
         this.outputs = outputs;
-        this.backPressure = new ReplicaBackPressure(core);
-        this.emptySinceNanos = core.clock().nanos();
-        core.stream().beforeGrowth(this::keepWithinBuffers);
-        core.pressure().dropsReplicasBy(this::dropFurthestBehind);
+        this.backPressure = new ReplicaBackPressure(env, writePath, memoryLimits.use());
+        this.emptySinceNanos = env.clock().nanos();
+        writePath.stream().beforeGrowth(this::keepWithinBuffers);
+        memoryLimits.pressure().dropsReplicasBy(this::dropFurthestBehind);
     }
 
     /// @param unwanted called with the RDB transfer of a replica that has disconnected
@@ -81,7 +86,7 @@ public final class ReplicaRegistry {
     /// Turns the client's connection into a replica connection.
     void attach(ReplicaPeer peer) {
         peer.client().kind(Client.Kind.REPLICA);
-        peer.output().delaysSmallPackets(core.settings().isOn(Directives.REPL_DISABLE_TCP_NODELAY));
+        peer.output().delaysSmallPackets(env.settings().isOn(Directives.REPL_DISABLE_TCP_NODELAY));
         attached.add(peer);
     }
 
@@ -103,9 +108,9 @@ public final class ReplicaRegistry {
             abandonedTransferListener.accept(copy);
         }
         if (attached.isEmpty()) {
-            emptySinceNanos = core.clock().nanos();
+            emptySinceNanos = env.clock().nanos();
         }
-        core.log().notice("Connection with replica " + peer.name() + " is closed");
+        env.log().notice("Connection with replica " + peer.name() + " is closed");
     }
 
     /// Disconnects a replica and immediately releases its stream cursor.
@@ -138,7 +143,7 @@ public final class ReplicaRegistry {
     /// @param commitOffset sent to the replicas that support a [CommitNotice]
     public void pump(long commitOffset) {
         trackFieldTtls();
-        pumpedOffset = core.stream().offset();
+        pumpedOffset = writePath.stream().offset();
         for (int i = 0; i < attached.size(); i++) {
             pump(attached.get(i), commitOffset);
         }
@@ -151,15 +156,15 @@ public final class ReplicaRegistry {
         if (commitOffset == CommitNotice.UNTRACKED && !backPressure.hasDroppedMembers(nowNanos)) {
             backPressure.off();
         } else {
-            long maxBytes = core.memoryUse().bufferLimits().outputBytes();
-            backPressure.update(attached, limits(core.settings(), maxBytes), commitOffset, nowNanos);
+            long maxBytes = memoryLimits.use().bufferLimits().outputBytes();
+            backPressure.update(attached, limits(env.settings(), maxBytes), commitOffset, nowNanos);
         }
     }
 
     /// Requests another iteration if scripts or postponed writes ran after [#pump], so that they replicate before the
     /// next tick.
     public long nanosUntilNextRun() {
-        return !attached.isEmpty() && pumpedOffset != core.stream().offset() ? 0 : backPressure.nanosUntilNextRun();
+        return !attached.isEmpty() && pumpedOffset != writePath.stream().offset() ? 0 : backPressure.nanosUntilNextRun();
     }
 
     /// Tracks the last offset with hash field TTLs, and disconnects replicas that may not support them. Those would
@@ -167,16 +172,16 @@ public final class ReplicaRegistry {
     private void trackFieldTtls() {
         boolean hadFieldTimes = hasFieldTimes;
         long begunBefore = fieldTimesBegun;
-        hasFieldTimes = core.keyspace().hasFieldTtls();
-        fieldTimesBegun = core.keyspace().fieldTtlVersion();
+        hasFieldTimes = keyspace.hasFieldTtls();
+        fieldTimesBegun = keyspace.fieldTtlVersion();
         if (!hasFieldTimes && !hadFieldTimes && fieldTimesBegun == begunBefore) {
             return;
         }
-        lastFieldTtlOffset = core.stream().offset();
+        lastFieldTtlOffset = writePath.stream().offset();
         for (int i = attached.size() - 1; i >= 0; i--) {
             ReplicaPeer peer = attached.get(i);
             if (!peer.supportsFieldTtls) {
-                core.log()
+                env.log()
                         .warning("Disconnecting replica " + peer.name() + ": the data now has hash field TTLs, and the replica did not announce support for" + " them. Use Redis 8.0 or later, or remove them with HPERSIST");
                 drop(peer);
             }
@@ -185,7 +190,7 @@ public final class ReplicaRegistry {
 
     /// Whether the data set has hash field TTLs, which this replica may not support.
     boolean isTooOld(ReplicaPeer peer) {
-        return !peer.supportsFieldTtls && core.keyspace().hasFieldTtls();
+        return !peer.supportsFieldTtls && keyspace.hasFieldTtls();
     }
 
     /// Whether the stream from `fromOffset` may have hash field TTLs, which this replica may not support.
@@ -205,7 +210,7 @@ public final class ReplicaRegistry {
             if (slice == null) {
                 break;
             }
-            core.stats().replicationOutputBytes += slice.readableBytes();
+            stats.replicationOutputBytes += slice.readableBytes();
             output.write(slice);
             hasWritten = true;
         }
@@ -218,7 +223,7 @@ public final class ReplicaRegistry {
     /// slice of the replication stream.
     private @Nullable ByteBuf next(ReplicationStream.Cursor cursor, CommitFeed commits, long commitOffset) {
         OptionalLong notice =
-                commits.next(cursor.nextOffset() - 1, core.stream().offset(), commitOffset);
+                commits.next(cursor.nextOffset() - 1, writePath.stream().offset(), commitOffset);
         return notice.isPresent()
                 ? Unpooled.wrappedBuffer(CommitNotice.encode(notice.getAsLong()))
                 : cursor.nextUpTo(commits.boundary());
@@ -242,8 +247,8 @@ public final class ReplicaRegistry {
     /// Records that the replica acknowledged the replication stream up to `offset`.
     public void acked(ReplicaPeer peer, long offset) {
         ReplicaSession session = peer.session();
-        if (session != null && session.acked(offset, core.clock().nanos())) {
-            core.log().notice("Synchronization with replica " + peer.name() + " succeeded");
+        if (session != null && session.acked(offset, env.clock().nanos())) {
+            env.log().notice("Synchronization with replica " + peer.name() + " succeeded");
         }
     }
 
@@ -251,7 +256,7 @@ public final class ReplicaRegistry {
     public void resetTimeout(Client client) {
         ReplicaPeer peer = peers.get(client);
         if (peer != null && peer.session() != null) {
-            peer.attachedSession().keepaliveReceived(core.clock().nanos());
+            peer.attachedSession().keepaliveReceived(env.clock().nanos());
         }
     }
 
@@ -272,21 +277,21 @@ public final class ReplicaRegistry {
 
     /// Sends keepalives, and disconnects replicas that have timed out or exceed their output buffer limit.
     public void tick(long nowNanos) {
-        Settings settings = core.settings();
+        Settings settings = env.settings();
         long timeoutNanos = settings.whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_PER_SECOND;
         OutputLimitWatch.Limits limits =
-                limits(settings, core.memoryUse().bufferLimits().outputBytes());
+                limits(settings, memoryLimits.use().bufferLimits().outputBytes());
         for (ReplicaPeer peer : List.copyOf(attached)) {
             switch (peer.due(timeoutNanos, nowNanos)) {
                 case NOTHING -> {}
                 case SIGN_OF_LIFE -> peer.client().connection().send(EMPTY_LINE, 0, EMPTY_LINE.length);
                 case TIMED_OUT_IN_FULL_SYNC -> {
-                    core.log().warning("Disconnecting timedout replica (full sync): " + peer.name());
+                    env.log().warning("Disconnecting timedout replica (full sync): " + peer.name());
                     drop(peer);
                     continue;
                 }
                 case TIMED_OUT_ONLINE -> {
-                    core.log().warning("Disconnecting timedout replica (streaming sync): " + peer.name());
+                    env.log().warning("Disconnecting timedout replica (streaming sync): " + peer.name());
                     drop(peer);
                     continue;
                 }
@@ -301,7 +306,7 @@ public final class ReplicaRegistry {
     /// Enforces the buffer limit before the stream grows. The next tick may be too late: one iteration's writes can
     /// exhaust the buffers, which ends the process.
     private void keepWithinBuffers() {
-        long mostBytes = core.memoryUse().bufferLimits().outputBytes();
+        long mostBytes = memoryLimits.use().bufferLimits().outputBytes();
         for (int i = attached.size() - 1; i >= 0; i--) {
             if (attached.get(i).heldBytes() > mostBytes) {
                 dropOverLimit(attached.get(i));
@@ -314,14 +319,14 @@ public final class ReplicaRegistry {
     /// @return false if no replica retains much more of the replication stream than the backlog does anyway
     private boolean dropFurthestBehind() {
         Optional<ReplicaPeer> furthest = attached.stream()
-                .filter(peer -> peer.heldBytes() > core.stream().capacityBytes() + MIN_RECOVERED_BYTES)
+                .filter(peer -> peer.heldBytes() > writePath.stream().capacityBytes() + MIN_RECOVERED_BYTES)
                 .max(Comparator.comparingLong(ReplicaPeer::heldBytes));
         furthest.ifPresent(this::dropOverLimit);
         return furthest.isPresent();
     }
 
     private void dropOverLimit(ReplicaPeer peer) {
-        core.log()
+        env.log()
                 .warning("Client id=" + peer.client().id() + " addr="
                         + peer.client().connection().remoteAddress() + " (replica " + peer.name()
                         + ") scheduled to be closed ASAP for overcoming of output buffer limits: "
@@ -364,7 +369,7 @@ public final class ReplicaRegistry {
     public int good() {
         return AckLedger.countGood(
                 sessions(),
-                core.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS),
-                core.clock().nanos());
+                env.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS),
+                env.clock().nanos());
     }
 }

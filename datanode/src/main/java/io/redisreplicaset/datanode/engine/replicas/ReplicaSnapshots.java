@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.replicas;
+import io.redisreplicaset.datanode.engine.Functions;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.config.Directives;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaSnapshots implements SnapshotScheduler.User {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Functions functions;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final SnapshotScheduler snapshotScheduler;
@@ -44,12 +47,12 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     /// @param facts supplies the replication metadata for new snapshots
     public ReplicaSnapshots(
-            EngineCore core,
+            Environment env, NodeStats stats, Functions functions,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             SnapshotScheduler snapshotScheduler,
             RdbMetadataSource facts) {
-        this.core = core;
+        this.env = env; this.stats = stats; this.functions = functions;
         this.lineage = lineage;
         this.roster = roster;
         this.snapshotScheduler = snapshotScheduler;
@@ -85,7 +88,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
 
     /// With `repl-diskless-sync no` and save points configured, the snapshot is also a BGSAVE.
     private void begin() {
-        if (policy().whileWritten() || core.settings().get(Directives.SAVE).isEmpty()) {
+        if (policy().whileWritten() || env.settings().get(Directives.SAVE).isEmpty()) {
             snapshotScheduler.begin(facts);
         } else {
             save.run();
@@ -98,13 +101,13 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         ReplicaGroup group = present;
         boolean takesOlder = replica.hello == null && !replica.wantsSnapshotOnly && !policy().whileWritten();
         if (takesOlder && group != null && group.keepsStream() && !roster.isTooOldFor(replica, group.nextOffset())) {
-            core.log().notice("Replica " + replica.name() + " shares the snapshot that is being written");
+            env.log().notice("Replica " + replica.name() + " shares the snapshot that is being written");
             add(replica, group);
         }
     }
 
     private void add(ReplicaPeer replica, ReplicaGroup group) {
-        group.add(core, replica, policy().isSentWhileWritten(replica.supportsEof));
+        group.add(env, stats, replica, policy().isSentWhileWritten(replica.supportsEof));
         startStreamAt(replica, group.nextOffset());
     }
 
@@ -124,7 +127,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     private Policy policy() {
-        Settings settings = core.settings();
+        Settings settings = env.settings();
         return new Policy(
                 settings.isOn(Directives.REPL_DISKLESS_SYNC),
                 settings.whole(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS) * NANOS_PER_SECOND,
@@ -161,12 +164,12 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     /// Redis's test suite waits for these log lines. They name a pid although nothing is forked.
     private void announce(long whileWritten, long whenWhole) {
         if (whileWritten > 0) {
-            core.log()
+            env.log()
                     .notice("Background RDB transfer started by pid "
                             + ProcessHandle.current().pid() + " to " + whileWritten + " replicas");
         }
         if (whenWhole > 0) {
-            core.log().notice("Starting a disk-based full sync for " + whenWhole + " replicas");
+            env.log().notice("Starting a disk-based full sync for " + whenWhole + " replicas");
         }
     }
 
@@ -191,7 +194,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         long whenWhole = present == null ? 0 : present.count(false);
         present = null;
         if (whenWhole > 0) {
-            core.log().notice("Full sync: RDB file written, sending it to " + whenWhole + " replicas");
+            env.log().notice("Full sync: RDB file written, sending it to " + whenWhole + " replicas");
         }
     }
 
@@ -214,7 +217,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     private void giveUp(ReplicaGroup group, String why) {
-        core.log().warning("Full sync aborted: " + why);
+        env.log().warning("Full sync aborted: " + why);
         for (FullSyncTransfer copy : group.transfers()) {
             if (!copy.isFullyWritten()) {
                 roster.drop(copy.replica());
@@ -229,7 +232,7 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
             for (FullSyncTransfer copy : group.transfers()) {
                 String failure = copy.failure();
                 if (failure != null) {
-                    core.log().warning("Full sync aborted: " + failure);
+                    env.log().warning("Full sync aborted: " + failure);
                     roster.drop(copy.replica());
                 } else if (copy.sendAvailable()) {
                     end(group, copy, true);
@@ -240,17 +243,17 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
     }
 
     private void sent(ReplicaPeer replica) {
-        replica.attachedSession().snapshotSent(core.clock().nanos());
+        replica.attachedSession().snapshotSent(env.clock().nanos());
         replica.setTransfer(null);
         roster.snapshotSent(replica);
     }
 
     private void sendKeyless(ReplicaPeer replica) {
-        SnapshotFraming.UntilMark framing = new SnapshotFraming.UntilMark(core.newId());
+        SnapshotFraming.UntilMark framing = new SnapshotFraming.UntilMark(env.newId());
         startStreamAt(replica, lineage.offset() + 1);
-        replica.attachedSession().snapshotBegan(framing, core.clock().nanos());
+        replica.attachedSession().snapshotBegan(framing, env.clock().nanos());
         replica.output().write(Unpooled.copiedBuffer(framing.header() + "\r\n", StandardCharsets.ISO_8859_1));
-        replica.output().write(FunctionsOnlyRdb.bytes(core, facts, replica.wantsFunctions));
+        replica.output().write(FunctionsOnlyRdb.bytes(env.clock(), functions, facts, replica.wantsFunctions));
         replica.output().write(Unpooled.copiedBuffer(framing.mark(), StandardCharsets.ISO_8859_1));
         replica.output().flush();
         sent(replica);
@@ -286,6 +289,6 @@ public final class ReplicaSnapshots implements SnapshotScheduler.User {
         String outcome = stillUp == 0
                 ? "last replica dropped, killing fork child."
                 : "done reading from pipe, " + stillUp + " replicas still up.";
-        core.log().notice("Diskless rdb transfer, " + outcome);
+        env.log().notice("Diskless rdb transfer, " + outcome);
     }
 }

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -38,7 +40,7 @@ final class Failover {
         record HandingOver(FailoverRequest.Address to) implements Stage {}
     }
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeLog log;
     private final Engine engine;
     private final ReplicationControl replication;
     private final ReplicationLineage lineage;
@@ -50,13 +52,13 @@ final class Failover {
     private String grantedOffset = "";
 
     Failover(
-            EngineCore core,
+            Clock clock, NodeLog log,
             Engine engine,
             ReplicationControl replication,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower) {
-        this.core = core;
+        this.clock = clock; this.log = log;
         this.engine = engine;
         this.replication = replication;
         this.lineage = lineage;
@@ -143,11 +145,11 @@ final class Failover {
         if (refusal.isPresent()) {
             throw new ErrorReply(refusal.get());
         }
-        core.log()
+        log
                 .notice("FAILOVER to " + order.target().map(Object::toString).orElse("any replica")
                         + " started: pausing writes");
         replication.requestAcks();
-        enter(new Stage.Waiting(order, core.clock().nanos()));
+        enter(new Stage.Waiting(order, clock.nanos()));
     }
 
     private List<FailoverRequest.Candidate> candidates() {
@@ -197,7 +199,7 @@ final class Failover {
     }
 
     private void handOver(FailoverRequest.Address to, String why) {
-        core.log().notice("FAILOVER to " + to + ": " + why + ", failing over.");
+        log.notice("FAILOVER to " + to + ": " + why + ", failing over.");
         enter(new Stage.HandingOver(to));
         boolean _ = replication.follow(to.host(), to.port());
     }
@@ -206,7 +208,7 @@ final class Failover {
         switch (follower.link().answer()) {
             case NONE_YET -> {}
             case ACCEPTED -> {
-                core.log().notice("FAILOVER is done: " + to + " is the master");
+                log.notice("FAILOVER is done: " + to + " is the master");
                 enter(new Stage.None());
             }
             case REFUSED -> abort("Failover target rejected psync request");
@@ -214,7 +216,7 @@ final class Failover {
     }
 
     private void abort(String why) {
-        core.log().warning("FAILOVER aborted: " + why);
+        log.warning("FAILOVER aborted: " + why);
         replication.promote();
         enter(new Stage.None());
     }

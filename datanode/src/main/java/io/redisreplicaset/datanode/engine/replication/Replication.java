@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.command.ClientRegistry;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.engine.Diagnostics;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.ErrorReply;
@@ -54,7 +60,7 @@ public final class Replication
         implements ReplicationControl, ShutdownParticipants.Replicas, EventLoopTask, InfoSource, RdbMetadataSource {
     private static final int FAILOVER_ARGUMENTS = 4;
 
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final Dataset dataset; private final WritePath writePath; private final MemoryLimits memoryLimits; private final ClientRegistry clients;
     private final Ports ports;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
@@ -86,14 +92,14 @@ public final class Replication
             ReplicaReports reports) {}
 
     public Replication(EngineCore core, Ports ports) {
-        this.core = core;
+        this.env = core.env(); this.diagnostics = core.diagnostics(); this.dataset = core.dataset(); this.writePath = core.writePath(); this.memoryLimits = core.memoryLimits(); this.clients = core.clientState().clients();
         this.ports = ports;
-        this.lineage = new ReplicationLineage(core);
-        this.roster = new ReplicaRegistry(core, ports.outputs());
-        this.requests = new PsyncHandler(core, lineage, roster, ports.membership());
-        this.snapshots = new ReplicaSnapshots(core, lineage, roster, ports.snapshotScheduler(), this);
-        this.cron = new ReplicationCron(core, this, ports.membership(), lineage, roster, snapshots);
-        core.propagation().closedWhile(() -> !producesStream());
+        this.lineage = new ReplicationLineage(env, writePath.stream(), writePath.propagation());
+        this.roster = new ReplicaRegistry(env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits, ports.outputs());
+        this.requests = new PsyncHandler(env.clock(), env.log(), diagnostics.stats(), lineage, roster, ports.membership());
+        this.snapshots = new ReplicaSnapshots(env, diagnostics.stats(), dataset.functions(), lineage, roster, ports.snapshotScheduler(), this);
+        this.cron = new ReplicationCron(env, writePath.stream(), this, ports.membership(), lineage, roster, snapshots);
+        writePath.propagation().closedWhile(() -> !producesStream());
     }
 
     /// Creates the components that need the engine. It does not start replicating.
@@ -101,23 +107,23 @@ public final class Replication
         engine = itsEngine;
         snapshots.savesBy(() -> itsEngine.snapshots().saveInBackground(true, false));
         UpstreamLoads loads =
-                new UpstreamLoads(core, lineage, this::detachReaders, ports.membership(), ports.loads(), ports.disk());
-        ReplicaSink intake = new ReplicaSink(core, lineage, ports.membership(), loads, roster::dropAll);
+                new UpstreamLoads(env, dataset, memoryLimits.use(), lineage, this::detachReaders, ports.membership(), ports.loads(), ports.disk());
+        ReplicaSink intake = new ReplicaSink(writePath.stream(), writePath.aofBuffer(), lineage, ports.membership(), loads, roster::dropAll);
         UpstreamFollower follower =
-                new UpstreamFollower(core, itsEngine, ports.membership(), ports.connector(), intake);
-        Failover failover = new Failover(core, itsEngine, this, lineage, roster, follower);
-        CycleProbes cycles = new CycleProbes(core.runId(), roster, follower);
+                new UpstreamFollower(env, diagnostics.stats(), dataset.keyspace(), writePath.aofBuffer(), memoryLimits.pressure(), clients, itsEngine, ports.membership(), ports.connector(), intake);
+        Failover failover = new Failover(env.clock(), env.log(), itsEngine, this, lineage, roster, follower);
+        CycleProbes cycles = new CycleProbes(diagnostics.identity().runId(), roster, follower);
         connected = new Connected(
                 follower,
-                new ReplicationInfo(core, lineage, roster, follower, failover, this::producesStream),
-                new SetReplication(core, lineage, roster, follower, this::becomeReplica),
+                new ReplicationInfo(env.settings(), env.clock(), lineage, roster, follower, failover, this::producesStream),
+                new SetReplication(env.clock(), writePath.stream(), lineage, roster, follower, this::becomeReplica),
                 failover,
                 cycles,
-                new ReplicaReports(core.log(), ports.membership(), roster, follower, cycles));
+                new ReplicaReports(env.log(), ports.membership(), roster, follower, cycles));
     }
 
     public LinkReport link() {
-        return LinkReport.of(follower(), core.clock().nanos());
+        return LinkReport.of(follower(), env.clock().nanos());
     }
 
     /// The replication operations for replica set membership.
@@ -143,9 +149,9 @@ public final class Replication
 
     /// Detaches the AOF, replicas, held messages and snapshots before a full sync replaces the data set.
     private void detachReaders() {
-        core.aofBuffer().file().dataIsReplaced();
+        writePath.aofBuffer().file().dataIsReplaced();
         roster.dropAll();
-        core.replyGate().dropAnnouncements();
+        writePath.replyGate().dropAnnouncements();
         ports.membership().upstreamCommitted(0);
         Engine present = engine;
         if (present != null) {
@@ -182,8 +188,8 @@ public final class Replication
             @Override
             public void expired(int database, byte[] key) {
                 // Replicas still have the key, so propagate a DEL as if it had just expired.
-                core.propagation().gather(database, Ascii.bytes("DEL"), key);
-                core.propagation().commit(true);
+                writePath.propagation().gather(database, Ascii.bytes("DEL"), key);
+                writePath.propagation().commit(true);
             }
         };
     }
@@ -191,7 +197,7 @@ public final class Replication
     /// Whether this node starts as a master. A replica set member never does: it waits to be assigned a role.
     private boolean startsAsMaster() {
         return !ports.membership().isMember()
-                && core.settings().get(Directives.REPLICA_OF).isNone();
+                && env.settings().get(Directives.REPLICA_OF).isNone();
     }
 
     /// Called once the data is loaded. A standalone node then connects to its `replicaof` upstream.
@@ -200,7 +206,7 @@ public final class Replication
             lineage.createBacklogWithCurrentId();
             return;
         }
-        UpstreamAddress upstream = core.settings().get(Directives.REPLICA_OF);
+        UpstreamAddress upstream = env.settings().get(Directives.REPLICA_OF);
         if (!upstream.isNone()) {
             follower().follow(upstream.host(), upstream.port());
         }
@@ -227,8 +233,8 @@ public final class Replication
         }
         becomeReplica();
         follower().follow(host, port);
-        core.settings().set(Directives.REPLICA_OF, new UpstreamAddress(host, port));
-        core.log().notice("REPLICAOF " + host + ":" + port + " enabled");
+        env.settings().set(Directives.REPLICA_OF, new UpstreamAddress(host, port));
+        env.log().notice("REPLICAOF " + host + ":" + port + " enabled");
         return false;
     }
 
@@ -250,12 +256,12 @@ public final class Replication
             return;
         }
         follower().unfollow();
-        core.diskOutranksMemory(false);
+        dataset.state().allowOverwritingFiles();
         lineage.promoted();
         roster.dropAll();
-        roster.emptySince(core.clock().nanos());
-        core.settings().set(Directives.REPLICA_OF, UpstreamAddress.NONE);
-        core.log().notice("MASTER MODE enabled");
+        roster.emptySince(env.clock().nanos());
+        env.settings().set(Directives.REPLICA_OF, UpstreamAddress.NONE);
+        env.log().notice("MASTER MODE enabled");
     }
 
     // ------------------------------------------------------------------ replicas
@@ -288,7 +294,7 @@ public final class Replication
     public void replconf(Invocation in) {
         if (in.client().isUpstream()) {
             // A master sends only REPLCONF GETACK. Extra arguments carry a cached script or `notify-keyspace-events`.
-            core.runtimeState().applyRecord(in);
+            dataset.runtimeState().applyRecord(in);
             if (in.count() > 1 && in.is(1, "getack")) {
                 sourceLink.orElse(follower()).ackWanted();
             }
@@ -339,13 +345,13 @@ public final class Replication
 
     @Override
     public void changeId() {
-        core.log().warning("Replication id changed on request: replicas that reconnect will need a full sync");
+        env.log().warning("Replication id changed on request: replicas that reconnect will need a full sync");
         lineage.renew();
     }
 
     @Override
     public void forceFullSync() {
-        core.aofBuffer().file().dataIsReplaced();
+        writePath.aofBuffer().file().dataIsReplaced();
         lineage.renew();
         roster.dropAll();
     }
@@ -356,20 +362,20 @@ public final class Replication
     public boolean hidesStaleData() {
         return isReplica()
                 && !follower().link().isConnected()
-                && !core.settings().isOn(Directives.REPLICA_SERVE_STALE_DATA);
+                && !env.settings().isOn(Directives.REPLICA_SERVE_STALE_DATA);
     }
 
     /// `min-replicas-to-write` is not met.
     public boolean lacksGoodReplicas() {
-        long wanted = core.settings().whole(Directives.MIN_REPLICAS_TO_WRITE);
+        long wanted = env.settings().whole(Directives.MIN_REPLICAS_TO_WRITE);
         return wanted > 0
-                && core.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0
+                && env.settings().whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0
                 && roster.good() < wanted;
     }
 
     @Override
     public List<ShutdownParticipants.Replica> attached() {
-        long now = core.clock().nanos();
+        long now = env.clock().nanos();
         return roster.attached().stream()
                 .map(peer -> new ShutdownParticipants.Replica(
                         peer.name(),
@@ -417,7 +423,7 @@ public final class Replication
 
     /// The highest offset that held push messages wait for, on this node or on its replicas.
     private long awaitedOffset() {
-        return Math.max(core.replyGate().awaitedOffset(), roster.awaitedOffset());
+        return Math.max(writePath.replyGate().awaitedOffset(), roster.awaitedOffset());
     }
 
     /// While a long script runs, keeps sending earlier writes to the replicas, so that they reach a quorum and

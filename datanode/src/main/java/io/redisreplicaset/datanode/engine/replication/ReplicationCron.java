@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.engine.Environment;
 
 import io.redisreplicaset.datanode.command.ReplicationControl;
 import io.redisreplicaset.datanode.config.Directives;
@@ -20,7 +22,7 @@ final class ReplicationCron {
     /// Trim rounds per tick. A backlog that grew for a slow replica is freed incrementally.
     private static final int TRIMS_PER_TICK = 10;
 
-    private final EngineCore core;
+    private final Environment env; private final ReplicationStream stream;
     private final ReplicationControl replication;
     private final SetMembership membership;
     private final ReplicationLineage lineage;
@@ -31,27 +33,27 @@ final class ReplicationCron {
     private long lastPingNanos;
 
     ReplicationCron(
-            EngineCore core,
+            Environment env, ReplicationStream stream,
             ReplicationControl replication,
             SetMembership membership,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             ReplicaSnapshots snapshots) {
-        this.core = core;
+        this.env = env; this.stream = stream;
         this.replication = replication;
         this.membership = membership;
         this.lineage = lineage;
         this.roster = roster;
         this.snapshots = snapshots;
-        this.lastPingNanos = core.clock().nanos();
+        this.lastPingNanos = env.clock().nanos();
     }
 
     /// Appends a server-generated command to the replication stream, if this node is the master.
     void append(byte[]... arguments) {
-        if (core.stream().hasBacklog() && replication.producesStream()) {
+        if (stream.hasBacklog() && replication.producesStream()) {
             scratch.clear();
             scratch.request(arguments);
-            core.stream().append(scratch.buffer(), 0, scratch.length());
+            stream.append(scratch.buffer(), 0, scratch.length());
         }
     }
 
@@ -64,49 +66,49 @@ final class ReplicationCron {
     void askForAcks() {
         if (acksAreWanted) {
             acksAreWanted = false;
-            if (replication.producesStream() && core.stream().hasBacklog()) {
-                core.stream().append(GETACK, 0, GETACK.length);
+            if (replication.producesStream() && stream.hasBacklog()) {
+                stream.append(GETACK, 0, GETACK.length);
             }
         }
     }
 
     void trimBacklog() {
-        long backlogBytes = core.settings().whole(Directives.REPL_BACKLOG_BYTES);
+        long backlogBytes = env.settings().whole(Directives.REPL_BACKLOG_BYTES);
         for (int i = 0; i < TRIMS_PER_TICK; i++) {
-            core.stream().capacity(backlogBytes);
+            stream.capacity(backlogBytes);
         }
     }
 
     /// On the top-level master, appends a periodic PING, so that all direct and chained replicas know it is alive.
     void ping(long nowNanos) {
-        long period = core.settings().whole(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_PER_SECOND;
+        long period = env.settings().whole(Directives.REPL_PING_PERIOD_SECONDS) * NANOS_PER_SECOND;
         if (nowNanos - lastPingNanos < period) {
             return;
         }
         lastPingNanos = nowNanos;
         if (replication.producesStream()
-                && core.stream().hasBacklog()
+                && stream.hasBacklog()
                 && !roster.attached().isEmpty()
                 && !replication.isFailingOver()) {
-            core.stream().append(PING, 0, PING.length);
+            stream.append(PING, 0, PING.length);
         }
     }
 
     void endUnusedBacklog(long nowNanos) {
         long ttlNanos = Math.multiplyExact(
-                Math.min(core.settings().whole(Directives.REPL_BACKLOG_TTL_SECONDS), Integer.MAX_VALUE),
+                Math.min(env.settings().whole(Directives.REPL_BACKLOG_TTL_SECONDS), Integer.MAX_VALUE),
                 NANOS_PER_SECOND);
         boolean isUnused = ttlNanos > 0
                 && replication.producesStream()
                 && !membership.isMember()
-                && core.stream().hasBacklog()
+                && stream.hasBacklog()
                 && roster.attached().isEmpty()
                 && snapshots.isIdle()
                 && !replication.isFailingOver()
                 && nowNanos - roster.emptySinceNanos() > ttlNanos;
         if (isUnused) {
             lineage.forget();
-            core.log()
+            env.log()
                     .notice("Replication backlog freed after " + ttlNanos / NANOS_PER_SECOND
                             + " seconds without connected replicas.");
         }

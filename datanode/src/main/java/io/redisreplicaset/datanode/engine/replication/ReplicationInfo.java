@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -23,7 +24,7 @@ import java.util.function.BooleanSupplier;
 final class ReplicationInfo {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private final EngineCore core;
+    private final Settings settings; private final Clock clock;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final UpstreamFollower follower;
@@ -34,13 +35,13 @@ final class ReplicationInfo {
     /// @param isMaster false for any member other than the master, even one without an upstream, so that clients do not
     ///     mistake it for the master
     ReplicationInfo(
-            EngineCore core,
+            Settings settings, Clock clock,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower,
             Failover failover,
             BooleanSupplier isMaster) {
-        this.core = core;
+        this.settings = settings; this.clock = clock;
         this.lineage = lineage;
         this.roster = roster;
         this.follower = follower;
@@ -58,14 +59,13 @@ final class ReplicationInfo {
     }
 
     void describe(InfoReport.Lines lines) {
-        long now = core.clock().nanos();
+        long now = clock.nanos();
         boolean isMaster = this.isMaster.getAsBoolean();
         lines.add("role", isMaster ? "master" : "slave");
         if (!isMaster) {
             upstream(lines, now);
         }
         lines.add("connected_slaves", roster.attached().size());
-        Settings settings = core.settings();
         if (settings.whole(Directives.MIN_REPLICAS_TO_WRITE) > 0
                 && settings.whole(Directives.MIN_REPLICAS_MAX_LAG_SECONDS) > 0) {
             lines.add("min_slaves_good_slaves", roster.good());
@@ -76,7 +76,6 @@ final class ReplicationInfo {
 
     private void upstream(InfoReport.Lines lines, long nowNanos) {
         UpstreamLink link = shown().link();
-        Settings settings = core.settings();
         lines.add("master_host", link.host())
                 .add("master_port", link.port())
                 .add("master_link_status", link.isConnected() ? "up" : "down")

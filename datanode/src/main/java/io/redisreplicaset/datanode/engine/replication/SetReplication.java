@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
@@ -23,7 +25,7 @@ final class SetReplication implements MemberReplication {
     private static final byte[] PUBLISH = Ascii.bytes("PUBLISH");
     private static final byte[] CHANNEL = Ascii.bytes(HistoryMarker.CHANNEL);
 
-    private final EngineCore core;
+    private final Clock clock; private final ReplicationStream stream;
     private final ReplicationLineage lineage;
     private final ReplicaRegistry roster;
     private final UpstreamFollower follower;
@@ -32,12 +34,12 @@ final class SetReplication implements MemberReplication {
 
     /// @param becomeReplica stops this node's master-only activities
     SetReplication(
-            EngineCore core,
+            Clock clock, ReplicationStream stream,
             ReplicationLineage lineage,
             ReplicaRegistry roster,
             UpstreamFollower follower,
             Runnable becomeReplica) {
-        this.core = core;
+        this.clock = clock; this.stream = stream;
         this.lineage = lineage;
         this.roster = roster;
         this.follower = follower;
@@ -62,13 +64,13 @@ final class SetReplication implements MemberReplication {
     public void peerIsBack(PeerAddress peer, long lostAtNanos) {
         UpstreamLink link = follower.link();
         if (link.host().equals(peer.host()) && link.port() == peer.port()) {
-            link.upstreamIsBack(lostAtNanos, core.clock().nanos());
+            link.upstreamIsBack(lostAtNanos, clock.nanos());
         }
     }
 
     @Override
     public void peerAnswered(PeerAddress peer, HeartbeatAnswer answer) {
-        long nowNanos = core.clock().nanos();
+        long nowNanos = clock.nanos();
         UpstreamLink link = follower.link();
         boolean isUpstream = link.host().equals(peer.host()) && link.port() == peer.port();
         if (isUpstream) {
@@ -91,7 +93,7 @@ final class SetReplication implements MemberReplication {
 
     @Override
     public void resetLinkTimeouts() {
-        follower.link().bytesReceived(core.clock().nanos());
+        follower.link().bytesReceived(clock.nanos());
         roster.attached().forEach(roster::resetTimeout);
     }
 
@@ -108,8 +110,8 @@ final class SetReplication implements MemberReplication {
         lineage.relays(marker.beginsRelay());
         scratch.clear();
         scratch.request(PUBLISH, CHANNEL, marker.render().getBytes(StandardCharsets.UTF_8));
-        core.stream().append(scratch.buffer(), 0, scratch.length());
-        return core.stream().offset();
+        stream.append(scratch.buffer(), 0, scratch.length());
+        return stream.offset();
     }
 
     @Override
@@ -136,7 +138,7 @@ final class SetReplication implements MemberReplication {
 
     @Override
     public LinkReport link() {
-        return LinkReport.of(follower, core.clock().nanos());
+        return LinkReport.of(follower, clock.nanos());
     }
 
     @Override

@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.shutdown;
+import io.redisreplicaset.datanode.engine.LoadProgress;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.DatasetState;
 
 import io.redisreplicaset.datanode.command.AppendOnlyControl;
 import io.redisreplicaset.datanode.command.ErrorReply;
@@ -46,7 +50,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         GONE
     }
 
-    private final EngineCore core;
+    private final Environment env; private final DatasetState datasetState; private final LoadProgress loadProgress; private final WritePath writePath;
     private final Snapshots snapshots;
     private final SnapshotDisk disk;
     private final SnapshotReload reload;
@@ -67,19 +71,19 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
 
     /// @param isReplica for DEBUG RELOAD, which treats expired keys as a load at start does
     public Shutdown(
-            EngineCore core,
+            Environment env, DatasetState datasetState, LoadProgress loadProgress, WritePath writePath,
             SnapshotLoads loads,
             Snapshots snapshots,
             SnapshotDisk disk,
             ShutdownParticipants participants,
             ProcessExit exit,
             BooleanSupplier isReplica) {
-        this.core = core;
+        this.env = env; this.datasetState = datasetState; this.loadProgress = loadProgress; this.writePath = writePath;
         this.snapshots = snapshots;
         this.disk = disk;
         // A member keeps expired keys: a fenced or paused one could not replicate their deletion.
         this.reload = new SnapshotReload(
-                core,
+                env, writePath.propagation(),
                 loads,
                 snapshots,
                 disk,
@@ -93,19 +97,19 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     /// @param name `SIGTERM` or `SIGINT`
     public void signalled(String name) {
         if (isSignalled && name.equals("SIGINT")) {
-            core.log().warning("You insist... exiting now.");
+            env.log().warning("You insist... exiting now.");
             disk.removeTemporaries();
             exit.halt(1);
             return;
         }
-        core.log().warning("Received " + name + " scheduling shutdown...");
+        env.log().warning("Received " + name + " scheduling shutdown...");
         signal = name;
         isSignalled = true;
     }
 
     @Override
     public void shutdownAfterScript() {
-        core.log().warning("User requested shutdown during a script, which is ended first...");
+        env.log().warning("User requested shutdown during a script, which is ended first...");
         isDeferred = true;
     }
 
@@ -124,7 +128,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         if (!isSignalled || stage != Stage.SERVING) {
             return;
         }
-        SignalOptions options = core.settings()
+        SignalOptions options = env.settings()
                 .get(signal.equals("SIGINT") ? Directives.SHUTDOWN_ON_SIGINT : Directives.SHUTDOWN_ON_SIGTERM);
         SaveOnExit how = options.saves() ? SaveOnExit.ALWAYS : SaveOnExit.BY_SAVE_POINTS;
         // Replica set members ignore `nosave`: when the operator stops all nodes, it relies on each one saving, and
@@ -143,17 +147,17 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         if (stage != Stage.SERVING) {
             return;
         }
-        core.log().warning("User requested shutdown...");
+        env.log().warning("User requested shutdown...");
         save = how;
         isForced = force;
-        long timeoutNanos = core.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L;
-        if (withoutWaiting || timeoutNanos == 0 || core.isLoading()) {
+        long timeoutNanos = env.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L;
+        if (withoutWaiting || timeoutNanos == 0 || datasetState.isLoading()) {
             finish();
             return;
         }
-        deadlineNanos = core.clock().nanos() + timeoutNanos;
+        deadlineNanos = env.clock().nanos() + timeoutNanos;
         if (participants.member().isMaster()) {
-            core.log().notice("Waiting for another node to take over before shutting down.");
+            env.log().notice("Waiting for another node to take over before shutting down.");
             stage = Stage.RELIEF;
             participants.member().requestShutdown();
         } else {
@@ -167,8 +171,8 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             drainProxiedClients();
             return;
         }
-        core.log().notice("Waiting for replicas before shutting down.");
-        deadlineNanos = core.clock().nanos() + timeoutNanos;
+        env.log().notice("Waiting for replicas before shutting down.");
+        deadlineNanos = env.clock().nanos() + timeoutNanos;
         stage = Stage.CATCH_UP;
         participants.replicas().requestAcks();
     }
@@ -180,13 +184,13 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             finish();
             return;
         }
-        core.log().notice("Draining clients proxied to the master before shutting down.");
-        deadlineNanos = core.clock().nanos() + PROXY_DRAIN_TIMEOUT_NANOS;
+        env.log().notice("Draining clients proxied to the master before shutting down.");
+        deadlineNanos = env.clock().nanos() + PROXY_DRAIN_TIMEOUT_NANOS;
         stage = Stage.PASSAGES;
     }
 
     private List<ShutdownParticipants.Replica> lagging() {
-        long offset = core.stream().offset();
+        long offset = writePath.stream().offset();
         return participants.replicas().attached().stream()
                 .filter(replica -> replica.ackedOffset() != offset)
                 .toList();
@@ -200,7 +204,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
                 case SERVING, GONE -> {}
                 case RELIEF -> {
                     if (timeIsUp || !participants.member().isMaster()) {
-                        catchUp(core.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L);
+                        catchUp(env.settings().whole(Directives.SHUTDOWN_TIMEOUT_SECONDS) * 1_000_000_000L);
                     }
                 }
                 case CATCH_UP -> {
@@ -236,7 +240,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         }
         snapshots.cancelAll("the node is shutting down");
         if (!snapshots.hasData()) {
-            core.log().notice("Not saving: the data in memory is incomplete, so the files on disk are kept");
+            env.log().notice("Not saving: the data in memory is incomplete, so the files on disk are kept");
             // A partial load or a failed full sync must not overwrite the files on disk.
             save = SaveOnExit.NEVER;
         }
@@ -256,12 +260,12 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         try {
             snapshots.completeFlush();
         } catch (IOException interrupted) {
-            core.log().warning("The save after FLUSHALL was not completed: " + interrupted.getMessage());
+            env.log().warning("The save after FLUSHALL was not completed: " + interrupted.getMessage());
         }
     }
 
     private void flushAppendOnlyFile() {
-        AppendOnlyControl file = core.aofBuffer().file();
+        AppendOnlyControl file = writePath.aofBuffer().file();
         if (file.awaitsFirstBase() && !isForced) {
             throw refuse("Writing initial AOF, can't exit.");
         }
@@ -269,21 +273,21 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     }
 
     private ErrorReply refuse(String why) {
-        core.log().warning(why);
-        core.log().warning("Errors trying to shut down the server. Check the logs for more information.");
+        env.log().warning(why);
+        env.log().warning("Errors trying to shut down the server. Check the logs for more information.");
         resumeServing();
         return new ErrorReply(REFUSAL);
     }
 
     private void saveOrAbort() {
-        core.log().notice("Saving the final RDB snapshot before exiting.");
+        env.log().notice("Saving the final RDB snapshot before exiting.");
         try {
             snapshots.save();
         } catch (IOException refused) {
             if (!isForced) {
                 throw refuse("Error trying to save the DB, can't exit.");
             }
-            core.log().warning("Error trying to save the DB. Exit anyway.");
+            env.log().warning("Error trying to save the DB. Exit anyway.");
         }
     }
 
@@ -294,7 +298,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
             participants.member().stop();
             leave(0);
         } catch (IllegalStateException unsaved) {
-            core.log().warning("Error trying to save the DB. Exit anyway: " + unsaved.getMessage());
+            env.log().warning("Error trying to save the DB. Exit anyway: " + unsaved.getMessage());
             leave(1);
         }
     }
@@ -306,19 +310,19 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         }
         List<ShutdownParticipants.Replica> behind = lagging();
         for (ShutdownParticipants.Replica replica : behind) {
-            core.log()
+            env.log()
                     .warning("Lagging replica " + replica.name() + " reported offset "
-                            + (core.stream().offset() - replica.ackedOffset()) + " behind master, lag="
+                            + (writePath.stream().offset() - replica.ackedOffset()) + " behind master, lag="
                             + replica.lagSeconds() + ", state=" + replica.state() + ".");
         }
-        core.log()
+        env.log()
                 .notice((attached.size() - behind.size()) + " of " + attached.size()
                         + " replicas are in sync when shutting down.");
     }
 
     private void leave(int code) {
         stage = Stage.GONE;
-        core.log().warning("Redis is now ready to exit, bye bye...");
+        env.log().warning("Redis is now ready to exit, bye bye...");
         exit.exit(code);
     }
 
@@ -362,26 +366,26 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
         if (isWaiting) {
             resumeServing();
         }
-        core.log().notice("Shutdown manually aborted.");
+        env.log().notice("Shutdown manually aborted.");
         return true;
     }
 
     @Override
     public void crash() {
-        core.log().warning("Exiting immediately, as if it had crashed by signal 11");
+        env.log().warning("Exiting immediately, as if it had crashed by signal 11");
         exit.halt(CRASH_CODE);
     }
 
     @Override
     public void abandon() {
-        core.log().warning("User requested shutdown during a script that has written: discarding its writes");
+        env.log().warning("User requested shutdown during a script that has written: discarding its writes");
         exit.halt(0);
     }
 
     @Override
     public void reload(boolean saveFirst, boolean flush, boolean merge) {
         if (participants.member().isMember()
-                && (!snapshots.hasData() || core.loadProgress().isUnderWay())) {
+                && (!snapshots.hasData() || loadProgress.isUnderWay())) {
             throw ErrorReply.loading();
         }
         reload.reload(saveFirst, flush, merge);
@@ -390,7 +394,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     @Override
     public void describe(String section, InfoReport.Lines lines) {
         if (section.equals("server") && isWaiting()) {
-            long millis = (deadlineNanos - core.clock().nanos()) / 1_000_000;
+            long millis = (deadlineNanos - env.clock().nanos()) / 1_000_000;
             lines.add("shutdown_in_milliseconds", Math.max(0, millis));
         }
     }

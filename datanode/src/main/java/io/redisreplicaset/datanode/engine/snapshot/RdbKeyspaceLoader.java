@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.DatasetState;
+import io.redisreplicaset.datanode.engine.Functions;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -36,7 +39,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     /// memory.
     private static final int FREE_BYTES_PER_KEY = 64;
 
-    private final EngineCore core;
+    private final Environment env; private final Functions functions;
     private final Keyspace target;
     private final FunctionLibraries libraries;
     private final SnapshotLoad.Mode mode;
@@ -65,23 +68,23 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private int frequency = ABSENT;
 
     RdbKeyspaceLoader(
-            EngineCore core,
+            Environment env, Functions functions, DatasetState datasetState,
             Keyspace target,
             FunctionLibraries libraries,
             SnapshotLoad.Mode mode,
             SnapshotLoad.Listener listener,
             LoadMemoryBudget budget) {
-        this.core = core;
+        this.env = env; this.functions = functions;
         this.target = target;
         this.libraries = libraries;
         this.mode = mode;
         this.listener = listener;
         this.budget = budget;
-        this.nowMillis = core.clock().unixMillis();
+        this.nowMillis = env.clock().unixMillis();
         target.access().now(nowMillis);
         this.database = target.database(0);
         this.strings = database.newStrings();
-        this.reader = new RdbReader(this, core.settings().isOn(Directives.RDB_CHECKSUM) && !core.skipsChecksums());
+        this.reader = new RdbReader(this, env.settings().isOn(Directives.RDB_CHECKSUM) && !datasetState.skipsChecksums());
     }
 
     RdbReader reader() {
@@ -169,13 +172,13 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     }
 
     private void describe(RdbMetadata complete) {
-        core.log().notice("Loading RDB produced by version " + complete.version());
+        env.log().notice("Loading RDB produced by version " + complete.version());
         if (complete.createdSeconds() >= 0) {
-            core.log().notice("RDB age " + Math.max(0, nowMillis / 1000 - complete.createdSeconds()) + " seconds");
+            env.log().notice("RDB age " + Math.max(0, nowMillis / 1000 - complete.createdSeconds()) + " seconds");
         }
         if (complete.memoryBytes() >= 0) {
             double megabytes = complete.memoryBytes() / 1024.0 / 1024.0;
-            core.log().notice(String.format(Locale.ROOT, "RDB memory usage when created %.2f Mb", megabytes));
+            env.log().notice(String.format(Locale.ROOT, "RDB memory usage when created %.2f Mb", megabytes));
         }
     }
 
@@ -190,7 +193,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     @Override
     public void library(byte[] source) throws RdbFormatException {
-        core.functions().read(source, libraries, mode.replacesKeys(), reader.offset());
+        functions.read(source, libraries, mode.replacesKeys(), reader.offset());
     }
 
     @Override
@@ -213,7 +216,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
 
     @Override
     public void skipped(String what) {
-        core.log().notice("Skipped while loading the RDB: " + what);
+        env.log().notice("Skipped while loading the RDB: " + what);
     }
 
     @Override
@@ -345,7 +348,7 @@ final class RdbKeyspaceLoader implements RdbVisitor {
     private void noteEmpty(RdbString key) {
         resetAccessStats();
         if (keysEmpty++ < MAX_SHOWN_EMPTY_KEYS) {
-            core.log().warning("Loading RDB, skipping empty key: " + shown(key.copy()));
+            env.log().warning("Loading RDB, skipping empty key: " + shown(key.copy()));
         }
     }
 

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Environment;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -31,7 +33,7 @@ public final class RdbStartupLoader implements EventLoopTask {
         void loaded(RdbMetadata facts);
     }
 
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset;
     private final SnapshotLoads loads;
     private final SnapshotDisk disk;
     private final ProcessExit exit;
@@ -45,8 +47,8 @@ public final class RdbStartupLoader implements EventLoopTask {
     /// @param atNanos when this load attempt is due
     private record Attempt(boolean dropsExpired, Listener listener, long atNanos) {}
 
-    public RdbStartupLoader(EngineCore core, SnapshotLoads loads, SnapshotDisk disk, ProcessExit exit) {
-        this.core = core;
+    public RdbStartupLoader(Environment env, Dataset dataset, SnapshotLoads loads, SnapshotDisk disk, ProcessExit exit) {
+        this.env = env; this.dataset = dataset;
         this.loads = loads;
         this.disk = disk;
         this.exit = exit;
@@ -58,33 +60,33 @@ public final class RdbStartupLoader implements EventLoopTask {
     /// @param dropsExpired whether to skip expired keys, as a master must: see [SnapshotLoad.Mode]
     public void begin(boolean dropsExpired, Listener listener) {
         try {
-            List<String> removed = disk.removeLeftovers(core.settings().get(Directives.DIR));
+            List<String> removed = disk.removeLeftovers(env.settings().get(Directives.DIR));
             if (!removed.isEmpty()) {
-                core.log().notice("Removed snapshots that were never finished: " + String.join(", ", removed));
+                env.log().notice("Removed snapshots that were never finished: " + String.join(", ", removed));
             }
-            read(new Attempt(dropsExpired, listener, core.clock().nanos()));
+            read(new Attempt(dropsExpired, listener, env.clock().nanos()));
         } catch (IOException refused) {
             exitWithError("Fatal error loading the DB: " + refused.getMessage() + ". Exiting.");
         }
     }
 
     private void exitWithError(String why) {
-        core.log().warning(why);
+        env.log().warning(why);
         exit.exit(1);
     }
 
     private void read(Attempt attempt) throws IOException {
         Optional<BackgroundSnapshotReader> found =
-                disk.read(core.settings().get(Directives.DIR), core.settings().get(Directives.DB_FILENAME), () -> {});
+                disk.read(env.settings().get(Directives.DIR), env.settings().get(Directives.DB_FILENAME), () -> {});
         if (found.isEmpty()) {
-            core.loading(false);
+            dataset.state().endLoading();
             attempt.listener.loaded(RdbMetadata.NONE);
             return;
         }
         BackgroundSnapshotReader reader = found.get();
         SnapshotLoad.Mode mode = SnapshotLoad.Mode.inPlace(reader.size()).droppingExpired(attempt.dropsExpired);
         SnapshotLoad load = loads.load(mode, reader, attempt.listener);
-        run = new Run(attempt, reader, load, core.clock().nanos());
+        run = new Run(attempt, reader, load, env.clock().nanos());
     }
 
     @Override
@@ -110,8 +112,8 @@ public final class RdbStartupLoader implements EventLoopTask {
             case LOADING -> {}
             case LOADED -> {
                 run = null;
-                double seconds = (core.clock().nanos() - present.startedNanos) / 1e9;
-                core.log().notice(String.format(Locale.ROOT, "DB loaded from disk: %.3f seconds", seconds));
+                double seconds = (env.clock().nanos() - present.startedNanos) / 1e9;
+                env.log().notice(String.format(Locale.ROOT, "DB loaded from disk: %.3f seconds", seconds));
                 present.attempt.listener.loaded(present.load.metadata());
             }
             case FAILED -> {
@@ -130,16 +132,16 @@ public final class RdbStartupLoader implements EventLoopTask {
 
     /// Discards the partly loaded data and schedules a retry. Clients keep getting -LOADING.
     private void tryAgainLater(Run failed) {
-        core.loading(true);
-        core.loadProgress().blockedBy(failed.load.failure());
-        core.keyspace().clear();
-        core.functions().libraries().clear();
+        dataset.state().beginLoading();
+        dataset.loadProgress().blockedBy(failed.load.failure());
+        dataset.keyspace().clear();
+        dataset.functions().libraries().clear();
         Duration pause = backoff.next();
         next = new Attempt(
                 failed.attempt.dropsExpired,
                 failed.attempt.listener,
-                core.clock().nanos() + pause.toNanos());
-        core.log()
+                env.clock().nanos() + pause.toNanos());
+        env.log()
                 .warning("Can't load " + failed.reader.path() + ": " + failed.load.failure()
                         + ". The file is unchanged. Retrying the load in " + pause.toSeconds() + " s");
     }

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.DatasetState;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.InfoReport;
@@ -9,13 +12,13 @@ import java.util.Locale;
 final class SnapshotInfo {
     private static final double ALMOST_ALL_PERCENT = 99.99;
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeStats stats; private final DatasetState datasetState;
     private final SnapshotScheduler scheduler;
     private final SnapshotLoads loads;
     private final SnapshotStatus status;
 
-    SnapshotInfo(EngineCore core, SnapshotScheduler scheduler, SnapshotLoads loads, SnapshotStatus status) {
-        this.core = core;
+    SnapshotInfo(Clock clock, NodeStats stats, DatasetState datasetState, SnapshotScheduler scheduler, SnapshotLoads loads, SnapshotStatus status) {
+        this.clock = clock; this.stats = stats; this.datasetState = datasetState;
         this.scheduler = scheduler;
         this.loads = loads;
         this.status = status;
@@ -26,9 +29,9 @@ final class SnapshotInfo {
         SnapshotLoad load = loads.loading();
         boolean isAside = load != null && load.mode().isAside();
         // A load into a temporary keyspace counts as `async_loading` only if the old data is still served.
-        lines.add("loading", core.isLoading()).add("async_loading", isAside && !core.isLoading());
+        lines.add("loading", datasetState.isLoading()).add("async_loading", isAside && !datasetState.isLoading());
         progress(lines, scheduler.progress());
-        lines.add("rdb_changes_since_last_save", core.stats().dirty)
+        lines.add("rdb_changes_since_last_save", stats.dirty)
                 .add("rdb_bgsave_in_progress", scheduler.isShared() || scheduler.isSending())
                 .add("rdb_last_save_time", status.lastGoodSeconds())
                 .add("rdb_last_bgsave_status", status.lastFailed() ? "err" : "ok")
@@ -60,7 +63,7 @@ final class SnapshotInfo {
         // A diskless sync announces no length, so use the master's used memory as a rough estimate.
         long total = sizeIsKnown ? load.mode().expectedBytes() : memory;
         double percent = total == 0 ? 0 : Math.min(ALMOST_ALL_PERCENT, loaded * 100.0 / total);
-        long elapsedSeconds = (core.clock().unixMillis() - load.startedMillis()) / 1000;
+        long elapsedSeconds = (clock.unixMillis() - load.startedMillis()) / 1000;
         long left = Math.max(1, total - loaded);
         lines.add("loading_start_time", load.startedMillis() / 1000)
                 .add("loading_total_bytes", sizeIsKnown ? total : 0)

@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.MemoryUse;
+import io.redisreplicaset.datanode.engine.ClientState;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -79,7 +83,7 @@ public final class SnapshotLoad {
 
     private static final int ALMOST_ALL_PERCENT = 99;
 
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset; private final ClientState clientState;
     private final Settings settings;
     private final Mode mode;
     private final SnapshotBlocks blocks;
@@ -99,24 +103,24 @@ public final class SnapshotLoad {
     private long lastKeyNanos;
 
     /// @param onEnd called when the load succeeds or fails
-    SnapshotLoad(EngineCore core, Mode mode, SnapshotBlocks blocks, Listener listener, Consumer<SnapshotLoad> onEnd) {
-        this.core = core;
-        this.settings = core.settings();
+    SnapshotLoad(Environment env, Dataset dataset, MemoryUse memoryUse, ClientState clientState, Mode mode, SnapshotBlocks blocks, Listener listener, Consumer<SnapshotLoad> onEnd) {
+        this.env = env; this.dataset = dataset; this.clientState = clientState;
+        this.settings = env.settings();
         this.mode = mode;
         this.blocks = blocks;
         this.onEnd = onEnd;
-        this.target = mode.isAside ? core.keyspace().blank() : core.keyspace();
+        this.target = mode.isAside ? dataset.keyspace().blank() : dataset.keyspace();
         this.libraries =
-                mode.isAside ? core.functions().blank() : core.functions().libraries();
+                mode.isAside ? dataset.functions().blank() : dataset.functions().libraries();
         this.isClearing = !mode.isAside;
-        this.budget = core.memoryUse().loadBudget();
-        this.filler = new RdbKeyspaceLoader(core, target, libraries, mode, listener, budget);
+        this.budget = memoryUse.loadBudget();
+        this.filler = new RdbKeyspaceLoader(env, dataset.functions(), dataset.state(), target, libraries, mode, listener, budget);
         this.reader = filler.reader();
-        this.startedMillis = core.clock().unixMillis();
+        this.startedMillis = env.clock().unixMillis();
         if (!mode.isAside) {
-            core.loading(true);
+            dataset.state().beginLoading();
         }
-        core.loadProgress().reached(0);
+        dataset.loadProgress().reached(0);
     }
 
     public State state() {
@@ -131,12 +135,12 @@ public final class SnapshotLoad {
     ///
     /// @return the resulting state
     public State runSlice() {
-        long deadline = core.clock().nanos() + (mode.isAside ? SLICE_NANOS : SLICE_IN_PLACE_NANOS);
+        long deadline = env.clock().nanos() + (mode.isAside ? SLICE_NANOS : SLICE_IN_PLACE_NANOS);
         long enough = reader.offset() + settings.whole(Directives.LOADING_EVENTS_INTERVAL_BYTES);
         try {
             while (state == State.LOADING
                     && reader.offset() < enough
-                    && core.clock().nanos() - deadline < 0
+                    && env.clock().nanos() - deadline < 0
                     && step()) {
                 if (!isClearing
                         && (target.memory().usedBytes() > budget.mostBytes()
@@ -150,7 +154,7 @@ public final class SnapshotLoad {
             failForMemory();
         }
         if (state == State.LOADING) {
-            core.loadProgress().reached(percent());
+            dataset.loadProgress().reached(percent());
         }
         return state;
     }
@@ -199,7 +203,7 @@ public final class SnapshotLoad {
 
     private boolean readSome() throws RdbFormatException {
         long delay = keyDelayNanos();
-        if (delay > 0 && core.clock().nanos() - lastKeyNanos < delay) {
+        if (delay > 0 && env.clock().nanos() - lastKeyNanos < delay) {
             return false;
         }
         long keysBefore = filler.keysLoaded();
@@ -212,7 +216,7 @@ public final class SnapshotLoad {
         if (delay > 0 && filler.keysLoaded() > keysBefore) {
             // Keep to the `key-load-delay` schedule after a slow event-loop iteration. At one key per iteration, a busy
             // node would load many times slower than configured.
-            long now = core.clock().nanos();
+            long now = env.clock().nanos();
             lastKeyNanos = keysBefore == 0 ? now : Math.max(lastKeyNanos + delay, now - MAX_CATCH_UP_NANOS);
         }
         needsInput = progress == RdbReader.Progress.HUNGRY;
@@ -228,10 +232,10 @@ public final class SnapshotLoad {
         if (!filler.shrinkStep()) {
             target.wasFilled();
             if (!mode.isAside) {
-                core.runtimeState().replace(filler.runtimeState());
+                dataset.runtimeState().replace(filler.runtimeState());
             }
             String empty = filler.keysEmpty() == 0 ? "" : ", empty keys skipped: " + filler.keysEmpty();
-            core.log()
+            env.log()
                     .notice("Done loading RDB, keys loaded: " + keysLoaded() + ", keys expired: " + keysExpired()
                             + empty + ".");
             end(State.LOADED);
@@ -287,9 +291,9 @@ public final class SnapshotLoad {
         state = how;
         filler.discardPending();
         blocks.close();
-        core.loadProgress().finish();
+        dataset.loadProgress().finish();
         if (!mode.isAside) {
-            core.loading(false);
+            dataset.state().endLoading();
         } else if (how == State.FAILED) {
             discardTarget();
         }
@@ -298,9 +302,9 @@ public final class SnapshotLoad {
     }
 
     private void discardTarget() {
-        if (target != core.keyspace()) {
+        if (target != dataset.keyspace()) {
             target.discard();
-            target = core.keyspace();
+            target = dataset.keyspace();
         }
     }
 
@@ -309,18 +313,18 @@ public final class SnapshotLoad {
         if (state != State.LOADED || !mode.isAside) {
             throw new IllegalStateException("adopt() requires a completed load into a temporary keyspace");
         }
-        for (Database before : core.keyspace().databases()) {
-            core.watches()
+        for (Database before : dataset.keyspace().databases()) {
+            clientState.watches()
                     .replaced(
                             before,
                             target.database(before.index()),
-                            core.clock().unixMillis());
+                            env.clock().unixMillis());
         }
-        core.invalidations().allChanged();
-        core.keyspace().adopt(target);
-        core.functions().adopt(libraries);
-        core.runtimeState().replace(filler.runtimeState());
-        target = core.keyspace();
+        clientState.invalidations().allChanged();
+        dataset.keyspace().adopt(target);
+        dataset.functions().adopt(libraries);
+        dataset.runtimeState().replace(filler.runtimeState());
+        target = dataset.keyspace();
     }
 
     /// @throws RdbFormatException the keyspace has no such database

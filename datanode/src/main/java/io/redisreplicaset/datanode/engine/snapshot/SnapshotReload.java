@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Propagation;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.config.Directives;
@@ -14,15 +16,15 @@ import java.util.function.BooleanSupplier;
 public final class SnapshotReload {
     private static final byte[] DEL = Ascii.bytes("DEL");
 
-    private final EngineCore core;
+    private final Environment env; private final Propagation propagation;
     private final SnapshotLoads loads;
     private final Snapshots snapshots;
     private final SnapshotDisk disk;
     private final BooleanSupplier isReplica;
 
     public SnapshotReload(
-            EngineCore core, SnapshotLoads loads, Snapshots snapshots, SnapshotDisk disk, BooleanSupplier isReplica) {
-        this.core = core;
+            Environment env, Propagation propagation, SnapshotLoads loads, Snapshots snapshots, SnapshotDisk disk, BooleanSupplier isReplica) {
+        this.env = env; this.propagation = propagation;
         this.loads = loads;
         this.snapshots = snapshots;
         this.disk = disk;
@@ -37,7 +39,7 @@ public final class SnapshotReload {
         if (save) {
             // Propagate an open transaction's writes first: a waiting replica gets this RDB and must not apply them
             // twice.
-            core.propagation().commit(false);
+            propagation.commit(false);
             snapshots.saveNow();
         }
         SnapshotLoad.Mode mode = SnapshotLoad.Mode.inPlace(SnapshotLoad.Mode.UNKNOWN_SIZE)
@@ -46,7 +48,7 @@ public final class SnapshotReload {
                 .replacingKeys(merge);
         SnapshotLoad load = loads.load(mode, open(), new Expired());
         while (load.runSlice() == SnapshotLoad.State.LOADING) {
-            LockSupport.parkNanos(load.wantsTurnWithinNanos(core.clock().nanos()));
+            LockSupport.parkNanos(load.wantsTurnWithinNanos(env.clock().nanos()));
         }
         if (load.state() == SnapshotLoad.State.FAILED) {
             throw failed(load.failure());
@@ -54,26 +56,26 @@ public final class SnapshotReload {
         if (flush) {
             load.adopt();
         }
-        core.log().warning("DB reloaded by DEBUG RELOAD");
+        env.log().warning("DB reloaded by DEBUG RELOAD");
     }
 
     /// Propagates a DEL for each expired key that the reload skips, because replicas still hold it.
     private final class Expired implements SnapshotLoad.Listener {
         @Override
         public void expired(int database, byte[] key) {
-            core.propagation().gather(database, DEL, key);
+            propagation.gather(database, DEL, key);
         }
     }
 
     private ErrorReply failed(String why) {
-        core.log().warning("DEBUG RELOAD failed: " + why);
+        env.log().warning("DEBUG RELOAD failed: " + why);
         return new ErrorReply("ERR Error trying to load the RDB dump: " + why);
     }
 
     private SnapshotBlocks open() {
         try {
             return disk.readNow(
-                    core.settings().get(Directives.DIR), core.settings().get(Directives.DB_FILENAME));
+                    env.settings().get(Directives.DIR), env.settings().get(Directives.DB_FILENAME));
         } catch (IOException refused) {
             throw failed(String.valueOf(refused.getMessage()));
         }

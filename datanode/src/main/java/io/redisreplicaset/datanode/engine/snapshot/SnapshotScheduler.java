@@ -1,4 +1,9 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryLimits;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -74,7 +79,7 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     private static final long MAX_DEFRAG_WAIT_NANOS = 60_000_000_000L;
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final MemoryLimits memoryLimits;
     private final Memory memory;
     private final SnapshotDisk disk;
     private final SnapshotExecutor worker;
@@ -116,20 +121,20 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     /// @param mainThread runs tasks on the main thread and wakes the event loop
-    public SnapshotScheduler(EngineCore core, SnapshotDisk disk, SnapshotExecutor worker, Executor mainThread) {
-        this(core, disk, worker, mainThread, core.memoryUse()::snapshotBudget);
+    public SnapshotScheduler(Environment env, NodeStats stats, Dataset dataset, MemoryLimits memoryLimits, SnapshotDisk disk, SnapshotExecutor worker, Executor mainThread) {
+        this(env, stats, dataset, memoryLimits, disk, worker, mainThread, memoryLimits.use()::snapshotBudget);
     }
 
     /// @param budget supplies the copy-on-write limit, in bytes, for a snapshot that starts now
     SnapshotScheduler(
-            EngineCore core, SnapshotDisk disk, SnapshotExecutor worker, Executor mainThread, LongSupplier budget) {
-        this.core = core;
-        this.memory = core.keyspace().memory();
+            Environment env, NodeStats stats, Dataset dataset, MemoryLimits memoryLimits, SnapshotDisk disk, SnapshotExecutor worker, Executor mainThread, LongSupplier budget) {
+        this.env = env; this.stats = stats; this.dataset = dataset; this.memoryLimits = memoryLimits;
+        this.memory = dataset.keyspace().memory();
         this.disk = disk;
         this.worker = worker;
         this.mainThread = mainThread;
         this.budget = budget;
-        this.backoffUntilNanos = core.clock().nanos();
+        this.backoffUntilNanos = env.clock().nanos();
         this.schedule = new CopyOnWriteSchedule(backoffUntilNanos);
     }
 
@@ -154,8 +159,8 @@ public final class SnapshotScheduler implements EventLoopTask {
     private boolean awaitsDefrag(long nowNanos) {
         return memory.ranOutOfBudget()
                 && nowNanos - backoffUntilNanos < MAX_DEFRAG_WAIT_NANOS
-                && core.keyspace().isCompacting()
-                && core.memoryUse().isDefragUrgent();
+                && dataset.keyspace().isCompacting()
+                && memoryLimits.use().isDefragUrgent();
     }
 
     /// Starts a snapshot for all waiting consumers. Call it between two commands, while no job is running.
@@ -165,14 +170,14 @@ public final class SnapshotScheduler implements EventLoopTask {
         if (running != null) {
             throw new IllegalStateException("a snapshot is being written");
         }
-        SharedSnapshotFile file = disk.share(core.settings().get(Directives.DIR));
+        SharedSnapshotFile file = disk.share(env.settings().get(Directives.DIR));
         List<Listener> joined = new ArrayList<>();
         for (User user : users) {
             if (user.joins(file)) {
                 joined.add(user);
             }
         }
-        start(job(writer(core, facts), file, joined));
+        start(job(writer(env.settings(), env.clock(), dataset, facts), file, joined));
     }
 
     /// Starts a snapshot job for a single listener, with its own format and file. Call it between two commands, while
@@ -192,17 +197,17 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     private Running job(KeyWriter writer, SnapshotTarget target, List<Listener> listeners) {
-        core.stats().snapshotJobs++;
+        stats.snapshotJobs++;
         long budgetBytes = budget.getAsLong();
 
-        schedule = new CopyOnWriteSchedule(core.clock().nanos());
-        core.writeThrottle().allowCopyOnWrite(Long.MAX_VALUE, false);
+        schedule = new CopyOnWriteSchedule(env.clock().nanos());
+        memoryLimits.writeThrottle().allowCopyOnWrite(Long.MAX_VALUE, false);
         KeyspaceReader keyspace = new KeyspaceReader(memory.beginSnapshot(budgetBytes));
         SnapshotJob job = new SnapshotJob(keyspace, writer, target, worker, () -> mainThread.execute(this::pollJob));
         SnapshotStallDetector stallDetector =
-                new SnapshotStallDetector(core.clock().nanos());
+                new SnapshotStallDetector(env.clock().nanos());
         Running begun = new Running(
-                job, target, listeners, stallDetector, core.keyspace().size(), budgetBytes);
+                job, target, listeners, stallDetector, dataset.keyspace().size(), budgetBytes);
         running = begun;
         job.keyDelay(keyDelayNanos());
         return begun;
@@ -217,24 +222,23 @@ public final class SnapshotScheduler implements EventLoopTask {
     }
 
     /// Returns an RDB writer that has already written the header, aux fields, runtime state and functions.
-    public static RdbWriter writer(EngineCore core, RdbMetadataSource facts) {
-        Settings settings = core.settings();
+    public static RdbWriter writer(Settings settings, Clock clock, Dataset dataset, RdbMetadataSource facts) {
         RdbWriter writer =
                 new RdbWriter(settings.isOn(Directives.RDB_COMPRESSION), settings.isOn(Directives.RDB_CHECKSUM));
-        writer.begin(core.keyspace().hasFieldTtls());
-        long usedBytes = core.keyspace().memory().usedBytes();
-        SnapshotAux.write(writer, facts, core.clock().unixMillis(), usedBytes);
-        core.runtimeState().write(writer);
-        core.functions().write(writer);
+        writer.begin(dataset.keyspace().hasFieldTtls());
+        long usedBytes = dataset.keyspace().memory().usedBytes();
+        SnapshotAux.write(writer, facts, clock.unixMillis(), usedBytes);
+        dataset.runtimeState().write(writer);
+        dataset.functions().write(writer);
         if (EvictionPolicy.of(settings.get(Directives.MAX_MEMORY_POLICY)).isLruOrLfu()) {
-            core.keyspace().access().now(core.clock().unixMillis());
-            writer.includeAccessInfo(core.keyspace().access().frozen());
+            dataset.keyspace().access().now(clock.unixMillis());
+            writer.includeAccessInfo(dataset.keyspace().access().frozen());
         }
         return writer;
     }
 
     private long keyDelayNanos() {
-        return Math.max(0, core.settings().whole(Directives.RDB_KEY_SAVE_DELAY_MICROS)) * 1000;
+        return Math.max(0, env.settings().whole(Directives.RDB_KEY_SAVE_DELAY_MICROS)) * 1000;
     }
 
     /// Checks the job's stage: releases the memory snapshot once it is read, and notifies listeners once the job ends.
@@ -264,7 +268,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         switch (ended.job.end()) {
             case SnapshotJob.End.Complete() -> notifyWritten(ended);
             case SnapshotJob.End.Aborted() -> {
-                backoffUntilNanos = core.clock().nanos() + BACKOFF_NANOS;
+                backoffUntilNanos = env.clock().nanos() + BACKOFF_NANOS;
                 notifyListeners(ended, SnapshotFailure.NO_MEMORY);
             }
             case SnapshotJob.End.IoFailure(IOException why) -> notifyListeners(ended, SnapshotFailure.of(why));
@@ -338,7 +342,7 @@ public final class SnapshotScheduler implements EventLoopTask {
             present.job.stopYielding();
             worker.await(POLL_NANOS);
             pollJob();
-            abortIfStalled(core.clock().nanos());
+            abortIfStalled(env.clock().nanos());
         }
     }
 
@@ -377,7 +381,7 @@ public final class SnapshotScheduler implements EventLoopTask {
         double done = (double) present.job.keysWritten() / Math.max(1, present.keys);
         long allowance = schedule.allowance(present.heldBytes, budgetBytes, done, present.job.progress(), nowNanos);
         // Do not block writes for a snapshot that `rdb-key-save-delay` slows on purpose.
-        core.writeThrottle()
+        memoryLimits.writeThrottle()
                 .allowCopyOnWrite(keyDelayNanos() > 0 ? Long.MAX_VALUE : allowance, memory.isSnapshotRetry());
         SnapshotThrottle pace = SnapshotThrottle.of(present.heldBytes, budgetBytes);
         if (pace.isHurried()) {
@@ -390,7 +394,7 @@ public final class SnapshotScheduler implements EventLoopTask {
 
     @Override
     public long nanosUntilNextRun(long nowNanos) {
-        return core.writeThrottle().waitsForSnapshot() ? SCHEDULE_NANOS : Long.MAX_VALUE;
+        return memoryLimits.writeThrottle().waitsForSnapshot() ? SCHEDULE_NANOS : Long.MAX_VALUE;
     }
 
     private void updateHeldBytes(Running present) {

@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.NodeIdentity;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.SavePoint;
@@ -14,7 +18,7 @@ final class SnapshotStatus {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
     private static final int NEVER = -1;
 
-    private final EngineCore core;
+    private final Settings settings; private final Clock clock; private final NodeStats stats;
     private boolean lastFailed;
     private boolean lastEndedEarly;
     private String lastFailure = "";
@@ -25,10 +29,10 @@ final class SnapshotStatus {
     private long lastChangedBytes;
     private long saves;
 
-    SnapshotStatus(EngineCore core) {
-        this.core = core;
-        this.lastGoodSeconds = core.startedMillis() / 1000;
-        this.lastGoodNanos = core.clock().nanos();
+    SnapshotStatus(Settings settings, Clock clock, NodeStats stats, NodeIdentity identity) {
+        this.settings = settings; this.clock = clock; this.stats = stats;
+        this.lastGoodSeconds = identity.startedMillis() / 1000;
+        this.lastGoodNanos = clock.nanos();
         this.lastTryNanos = lastGoodNanos - RETRY_NANOS;
     }
 
@@ -36,7 +40,7 @@ final class SnapshotStatus {
     void began() {
         saves++;
         lastEndedEarly = false;
-        lastTryNanos = core.clock().nanos();
+        lastTryNanos = clock.nanos();
     }
 
     /// Records a successful save.
@@ -44,11 +48,11 @@ final class SnapshotStatus {
     /// @param changesCovered the saved changes, to subtract from
     ///     [io.redisreplicaset.datanode.command.NodeStats#dirty]
     void succeeded(long changesCovered) {
-        core.stats().dirty -= changesCovered;
+        stats.dirty -= changesCovered;
         lastFailed = false;
         lastFailure = "";
-        lastGoodSeconds = core.clock().unixMillis() / 1000;
-        lastGoodNanos = core.clock().nanos();
+        lastGoodSeconds = clock.unixMillis() / 1000;
+        lastGoodNanos = clock.nanos();
     }
 
     /// @param why a user-facing reason for the failed save
@@ -64,14 +68,14 @@ final class SnapshotStatus {
 
     /// Why the last save failed; empty if it succeeded or no save points are configured.
     String lastError() {
-        return core.settings().get(Directives.SAVE).isEmpty() ? "" : lastFailure;
+        return settings.get(Directives.SAVE).isEmpty() ? "" : lastFailure;
     }
 
     /// Records the end of a background save, successful or not.
     ///
     /// @param changedBytes the copy-on-write memory that it used
     void backgroundEnded(long changedBytes) {
-        lastDurationSeconds = (core.clock().nanos() - lastTryNanos) / NANOS_A_SECOND;
+        lastDurationSeconds = (clock.nanos() - lastTryNanos) / NANOS_A_SECOND;
         lastChangedBytes = changedBytes;
     }
 
@@ -90,7 +94,7 @@ final class SnapshotStatus {
 
     /// How long the current save has been running.
     long currentDurationSeconds() {
-        return (core.clock().nanos() - lastTryNanos) / NANOS_A_SECOND;
+        return (clock.nanos() - lastTryNanos) / NANOS_A_SECOND;
     }
 
     long lastChangedBytes() {
@@ -105,19 +109,19 @@ final class SnapshotStatus {
     /// until a save succeeds, so they might never be reached.
     boolean mustRetry() {
         boolean isWanted = lastEndedEarly
-                || (lastFailed && !core.settings().get(Directives.SAVE).isEmpty());
-        return isWanted && core.clock().nanos() - lastTryNanos > RETRY_NANOS;
+                || (lastFailed && !settings.get(Directives.SAVE).isEmpty());
+        return isWanted && clock.nanos() - lastTryNanos > RETRY_NANOS;
     }
 
     /// The save point that is due; null if none is.
     @Nullable
     SavePoint due() {
-        long now = core.clock().nanos();
+        long now = clock.nanos();
         if (lastFailed) {
             return null;
         }
-        for (SavePoint point : core.settings().get(Directives.SAVE)) {
-            if (core.stats().dirty >= point.changes() && now - lastGoodNanos > point.seconds() * NANOS_A_SECOND) {
+        for (SavePoint point : settings.get(Directives.SAVE)) {
+            if (stats.dirty >= point.changes() && now - lastGoodNanos > point.seconds() * NANOS_A_SECOND) {
                 return point;
             }
         }
@@ -127,7 +131,7 @@ final class SnapshotStatus {
     /// Whether writes are rejected: the last save failed, save points exist and `stop-writes-on-bgsave-error` is on.
     boolean stopsWrites() {
         return lastFailed
-                && core.settings().isOn(Directives.STOP_WRITES_ON_BGSAVE_ERROR)
-                && !core.settings().get(Directives.SAVE).isEmpty();
+                && settings.isOn(Directives.STOP_WRITES_ON_BGSAVE_ERROR)
+                && !settings.get(Directives.SAVE).isEmpty();
     }
 }

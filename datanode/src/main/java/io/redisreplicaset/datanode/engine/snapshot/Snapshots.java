@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.Diagnostics;
+import io.redisreplicaset.datanode.engine.DatasetState;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.SnapshotControl;
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// An unfinished save leaves the previous file in place. Only SAVE, a client's FLUSHALL and the save at shutdown block
 /// on the disk.
 public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSource, Saves, SnapshotScheduler.User {
-    private final EngineCore core;
+    private final Environment env; private final Diagnostics diagnostics; private final DatasetState datasetState; private final AofBuffer aofBuffer;
     private final SnapshotScheduler scheduler;
     private final RdbMetadataSource metadata;
     private final SnapshotStatus status;
@@ -50,12 +54,12 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     private record Saving(SharedSnapshotFile file, long changes, boolean isFlushSave) {}
 
     /// @param metadata supplies the replication metadata for each RDB
-    public Snapshots(EngineCore core, SnapshotScheduler scheduler, SnapshotLoads loads, RdbMetadataSource metadata) {
-        this.core = core;
+    public Snapshots(Environment env, Diagnostics diagnostics, DatasetState datasetState, AofBuffer aofBuffer, SnapshotScheduler scheduler, SnapshotLoads loads, RdbMetadataSource metadata) {
+        this.env = env; this.diagnostics = diagnostics; this.datasetState = datasetState; this.aofBuffer = aofBuffer;
         this.scheduler = scheduler;
         this.metadata = metadata;
-        this.status = new SnapshotStatus(core);
-        this.info = new SnapshotInfo(core, scheduler, loads, status);
+        this.status = new SnapshotStatus(env.settings(), env.clock(), diagnostics.stats(), diagnostics.identity());
+        this.info = new SnapshotInfo(env.clock(), diagnostics.stats(), datasetState, scheduler, loads, status);
         scheduler.register(this);
     }
 
@@ -129,17 +133,17 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
         isScheduled = false;
         status.began();
         if (!isAwaited) {
-            core.log()
+            env.log()
                     .notice("Background saving started by pid "
                             + ProcessHandle.current().pid());
         }
-        file.saveAs(core.settings().get(Directives.DB_FILENAME));
+        file.saveAs(env.settings().get(Directives.DB_FILENAME));
         if (isFlushSave) {
             // Reset the dirty count now, because in Redis it is 0 once FLUSHALL returns. A failed save is retried
             // regardless of the count.
-            core.stats().dirty = 0;
+            diagnostics.stats().dirty = 0;
         }
-        saving = new Saving(file, core.stats().dirty, isFlushSave);
+        saving = new Saving(file, diagnostics.stats().dirty, isFlushSave);
         isFlushSave = false;
         return true;
     }
@@ -151,10 +155,10 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public void written() {
-        core.log().notice("DB saved on disk");
+        env.log().notice("DB saved on disk");
         status.succeeded(saving == null ? 0 : saving.changes());
         if (!isAwaited) {
-            core.log().notice("Background saving terminated with success");
+            env.log().notice("Background saving terminated with success");
         }
         end();
     }
@@ -163,22 +167,22 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     public void failed(SnapshotFailure why) {
         if (isAwaited) {
             // The caller gets the error. Only a failed background save stops writes.
-            core.log().warning("Write error saving DB on disk: " + why.what());
+            env.log().warning("Write error saving DB on disk: " + why.what());
             awaitedFailure = new IOException(why.what());
             saving = null;
             return;
         }
         switch (why.kind()) {
             case DISK -> {
-                core.log().warning("Write error saving DB on disk: " + why.what());
-                core.log().warning("Background saving error");
+                env.log().warning("Write error saving DB on disk: " + why.what());
+                env.log().warning("Background saving error");
                 status.failed(why.reason());
             }
             case MEMORY -> {
-                core.log().warning("Background saving ended early, and will be retried: " + why.what());
+                env.log().warning("Background saving ended early, and will be retried: " + why.what());
                 status.endedEarly();
             }
-            case CANCELLED -> core.log().warning("Background saving cancelled: " + why.what());
+            case CANCELLED -> env.log().warning("Background saving cancelled: " + why.what());
         }
         end();
     }
@@ -194,13 +198,13 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     public void allRemoved() {
         cancelBackground("the data was flushed");
         scheduler.dataWasFlushed();
-        core.diskOutranksMemory(false);
-        if (!core.settings().get(Directives.SAVE).isEmpty()) {
+        datasetState.allowOverwritingFiles();
+        if (!env.settings().get(Directives.SAVE).isEmpty()) {
             // Save without waiting for a save point: flushed data must not return after a crash.
             isFlushSave |= !isScheduled;
             isScheduled = true;
             // With AOF on, the node restarts from the AOF, and `appendfsync` decides when FLUSHALL is durable.
-            isFlushUnsaved = !core.settings().isOn(Directives.APPEND_ONLY);
+            isFlushUnsaved = !env.settings().isOn(Directives.APPEND_ONLY);
             if (isFlushUnsaved) {
                 // Only one snapshot job runs at a time, and the main thread must not wait for a snapshot of deleted
                 // data.
@@ -222,7 +226,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
                 scheduler.awaitEnd();
             }
         } catch (IOException interrupted) {
-            core.log().warning("The save after FLUSHALL was not completed: " + interrupted.getMessage());
+            env.log().warning("The save after FLUSHALL was not completed: " + interrupted.getMessage());
         }
     }
 
@@ -274,9 +278,9 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     @Override
     public String lastError() {
-        return core.aofBuffer().writeError().isEmpty()
+        return aofBuffer.writeError().isEmpty()
                 ? status.lastError()
-                : core.aofBuffer().writeError();
+                : aofBuffer.writeError();
     }
 
     @Override
@@ -290,12 +294,12 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
 
     /// Whether save points are configured, in which case the node also saves at shutdown.
     public boolean hasSavePoints() {
-        return !core.settings().get(Directives.SAVE).isEmpty();
+        return !env.settings().get(Directives.SAVE).isEmpty();
     }
 
     /// Whether the data in memory may overwrite the RDB file.
     public boolean hasData() {
-        return !core.isLoading() && !core.diskOutranksMemory();
+        return !datasetState.isLoading() && !datasetState.isOnlyOnDisk();
     }
 
     @Override
@@ -312,13 +316,13 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
             return;
         }
         if (status.mustRetry()) {
-            core.log().notice("The last save did not complete. Saving again...");
+            env.log().notice("The last save did not complete. Saving again...");
             begin();
             return;
         }
         SavePoint due = status.due();
         if (due != null) {
-            core.log().notice(due.changes() + " changes in " + due.seconds() + " seconds. Saving...");
+            env.log().notice(due.changes() + " changes in " + due.seconds() + " seconds. Saving...");
             begin();
         }
     }

@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.source;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryPressure;
+import io.redisreplicaset.datanode.command.ClientRegistry;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -14,7 +20,7 @@ import java.util.Optional;
 public final class Importer implements EventLoopTask {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Dataset dataset; private final WritePath writePath; private final MemoryPressure pressure; private final ClientRegistry clients;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private Optional<SourceConfig> sourceConfig = Optional.empty();
@@ -30,8 +36,8 @@ public final class Importer implements EventLoopTask {
     ///     later one
     private record SourceConfig(SourceAccess access, UpstreamConnection.Connector connector, long epoch) {}
 
-    public Importer(EngineCore core, SourcePorts ports, SourcePorts.Member member) {
-        this.core = core;
+    public Importer(Environment env, NodeStats stats, Dataset dataset, WritePath writePath, MemoryPressure pressure, ClientRegistry clients, SourcePorts ports, SourcePorts.Member member) {
+        this.env = env; this.stats = stats; this.dataset = dataset; this.writePath = writePath; this.pressure = pressure; this.clients = clients;
         this.ports = ports;
         this.member = member;
     }
@@ -75,7 +81,7 @@ public final class Importer implements EventLoopTask {
         unlink();
         member.applyEffects(member.side().cutOver());
         outcome = "forced: writes not yet received from the source are missing, and the source was " + "not closed for writes";
-        core.log().warning("Cut over, " + outcome);
+        env.log().warning("Cut over, " + outcome);
     }
 
     /// A short ID of the current data set. It changes with each new master and whenever the data is replaced.
@@ -89,13 +95,13 @@ public final class Importer implements EventLoopTask {
     public void tick(long nowNanos) {
         session.ifPresent(present -> present.tick(nowNanos));
         SourceSide side = member.side();
-        if (core.stream().offset() != lastOffset || side.masterEpoch() == 0 || !side.isRelaying()) {
-            lastOffset = core.stream().offset();
+        if (writePath.stream().offset() != lastOffset || side.masterEpoch() == 0 || !side.isRelaying()) {
+            lastOffset = writePath.stream().offset();
             lastGrownNanos = nowNanos;
         }
         // Keep the replicas from timing out while the external source is silent. The keepalive is an epoch marker,
         // because a PING would be counted as part of the source's replication offset.
-        long silenceNanos = core.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND / 3;
+        long silenceNanos = env.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND / 3;
         if (nowNanos - lastGrownNanos > silenceNanos) {
             member.applyEffects(side.reached(side.position().orElseThrow()));
         }
@@ -112,11 +118,11 @@ public final class Importer implements EventLoopTask {
                 && side.stage().filter(SourceStage::needsSource).isPresent());
         if (session.isEmpty() && side.mayLink()) {
             session = sourceConfig.map(
-                    known -> new SourceSession(core, ports, member, known.access(), known.connector()));
+                    known -> new SourceSession(env, stats, dataset, writePath, pressure, clients, ports, member, known.access(), known.connector()));
         }
-        long before = core.stream().offset();
+        long before = writePath.stream().offset();
         session.ifPresent(present -> present.endOfIteration(nowNanos));
-        hasAppended = core.stream().offset() != before;
+        hasAppended = writePath.stream().offset() != before;
         if (session.filter(SourceSession::isOver).isPresent()) {
             outcome = note();
             session = Optional.empty();
@@ -144,7 +150,7 @@ public final class Importer implements EventLoopTask {
                         stage,
                         side.isStageCommitted(),
                         sourceConfig.map(known -> known.access().token()).orElse(""),
-                        session.map(present -> present.link(core.clock().nanos()))
+                        session.map(present -> present.link(env.clock().nanos()))
                                 .orElse(SourceReport.Link.NONE),
                         session.map(SourceSession::cutoverStage).orElse("none"),
                         session.map(SourceSession::cutoverKind).orElse(""),

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.source;
+import io.redisreplicaset.datanode.engine.Dataset;
 
 import io.redisreplicaset.datanode.command.ErrorReply;
 import io.redisreplicaset.datanode.command.Invocation;
@@ -18,13 +19,13 @@ public final class SourceCommand {
     private static final int VERB = 4;
     private static final int ARGUMENT = 5;
 
-    private final EngineCore core;
+    private final Dataset dataset;
     private final SourcePorts.Member member;
     private final Importer importer;
     private final InternalPassword password;
 
-    public SourceCommand(EngineCore core, SourcePorts.Member member, Importer importer, InternalPassword password) {
-        this.core = core;
+    public SourceCommand(Dataset dataset, SourcePorts.Member member, Importer importer, InternalPassword password) {
+        this.dataset = dataset;
         this.member = member;
         this.importer = importer;
         this.password = password;
@@ -40,10 +41,10 @@ public final class SourceCommand {
             throw ErrorReply.syntax();
         }
         switch (verb) {
-            case "begin" -> change(side.begin(core.holdsData(), false));
+            case "begin" -> change(side.begin(dataset.holdsData(), false));
             case "replace" -> {
                 requireName(in);
-                change(side.begin(core.holdsData(), true));
+                change(side.begin(dataset.holdsData(), true));
             }
             case "end" -> change(side.end());
             case "link" -> link(in);

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.source;
+import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.upstream.UpstreamConnection;
@@ -34,7 +35,7 @@ final class SourceControlConnection {
         void lost(String why);
     }
 
-    private final EngineCore core;
+    private final Clock clock;
     private final SourceAccess access;
     private final UpstreamConnection.Connector connector;
     private final Listener listener;
@@ -42,12 +43,12 @@ final class SourceControlConnection {
     private long retryAtNanos;
 
     SourceControlConnection(
-            EngineCore core, SourceAccess access, UpstreamConnection.Connector connector, Listener listener) {
-        this.core = core;
+            Clock clock, SourceAccess access, UpstreamConnection.Connector connector, Listener listener) {
+        this.clock = clock;
         this.access = access;
         this.connector = connector;
         this.listener = listener;
-        this.retryAtNanos = core.clock().nanos();
+        this.retryAtNanos = clock.nanos();
     }
 
     /// Connects when a retry is due, and closes the connection when a reply has timed out.
@@ -80,7 +81,7 @@ final class SourceControlConnection {
 
     private void disconnect(String why) {
         close();
-        retryAtNanos = core.clock().nanos() + RETRY_NANOS;
+        retryAtNanos = clock.nanos() + RETRY_NANOS;
         listener.lost(why);
     }
 
@@ -89,7 +90,7 @@ final class SourceControlConnection {
         private final UpstreamConnection connection = connector.connect(access.host(), access.port(), this);
         private final ReplyParser parser = new ReplyParser(MAX_REPLY_BYTES);
         private final List<RespValue> replies = new ArrayList<>();
-        private long sinceNanos = core.clock().nanos();
+        private long sinceNanos = clock.nanos();
         private int awaited;
         private boolean isOpen;
         private boolean isLoggedIn;
@@ -108,7 +109,7 @@ final class SourceControlConnection {
                 words.forEach(writer::bulk);
                 awaited++;
             }
-            sinceNanos = core.clock().nanos();
+            sinceNanos = clock.nanos();
             connection.send(writer.buffer(), 0, writer.length());
         }
 

@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.source;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.MemoryPressure;
+import io.redisreplicaset.datanode.command.ClientRegistry;
+import io.redisreplicaset.datanode.engine.WritePath;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.upstream.LinkReport;
@@ -21,7 +27,7 @@ import java.util.Optional;
 final class SourceSession implements SourceControlConnection.Listener {
     private static final long POLL_PERIOD_NANOS = 1_000_000_000;
 
-    private final EngineCore core;
+    private final Environment env; private final WritePath writePath;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
@@ -39,19 +45,19 @@ final class SourceSession implements SourceControlConnection.Listener {
     private boolean isOver;
 
     SourceSession(
-            EngineCore core,
+            Environment env, NodeStats stats, Dataset dataset, WritePath writePath, MemoryPressure pressure, ClientRegistry clients,
             SourcePorts ports,
             SourcePorts.Member member,
             SourceAccess access,
             UpstreamConnection.Connector connector) {
-        this.core = core;
+        this.env = env; this.writePath = writePath;
         this.ports = ports;
         this.member = member;
         this.access = access;
-        this.sink = new SourceSink(core, ports, member, access, () -> info);
-        this.follower = new UpstreamFollower(core, ports.engine(), member.history(), connector, sink);
-        this.control = new SourceControlConnection(core, access, connector, this);
-        this.lag = new SourceLag(core.clock().nanos());
+        this.sink = new SourceSink(env.log(), dataset, writePath.stream(), ports, member, access, () -> info);
+        this.follower = new UpstreamFollower(env, stats, dataset.keyspace(), writePath.aofBuffer(), pressure, clients, ports.engine(), member.history(), connector, sink);
+        this.control = new SourceControlConnection(env.clock(), access, connector, this);
+        this.lag = new SourceLag(env.clock().nanos());
         ports.publishLink().accept(Optional.of(follower));
     }
 
@@ -137,8 +143,8 @@ final class SourceSession implements SourceControlConnection.Listener {
 
     @Override
     public void onReply(Optional<String> refusal, SourceInfo reported) {
-        long nowNanos = core.clock().nanos();
-        refusal.ifPresent(error -> core.log().notice("The source " + access + " answers " + error));
+        long nowNanos = env.clock().nanos();
+        refusal.ifPresent(error -> env.log().notice("The source " + access + " answers " + error));
         controlError = "";
         info = Optional.of(reported);
         lag.recordSourcePosition(reported.end(), nowNanos);
@@ -155,7 +161,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     public void lost(String why) {
         controlError = why;
         info = Optional.empty();
-        cutover.ifPresent(attempt -> attempt.lost(why, core.clock().nanos()));
+        cutover.ifPresent(attempt -> attempt.lost(why, env.clock().nanos()));
     }
 
     // ------------------------------------------------------------------ the cut-over
@@ -164,7 +170,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     void cutOver(boolean fences) {
         if (cutover.filter(attempt -> attempt.fences() == fences).isEmpty()) {
             cancelCutover();
-            cutover = Optional.of(new Cutover(fences, core.clock().nanos()));
+            cutover = Optional.of(new Cutover(fences, env.clock().nanos()));
         }
     }
 
@@ -176,7 +182,7 @@ final class SourceSession implements SourceControlConnection.Listener {
     private void step(Cutover attempt, long nowNanos) {
         SourceSide side = member.side();
         Optional<SourcePosition> position = side.position().filter(_ -> isStreaming());
-        var held = new Cutover.Progress(position, core.stream().offset(), side.committedOffset());
+        var held = new Cutover.Progress(position, writePath.stream().offset(), side.committedOffset());
         switch (attempt.next(held, control.isIdle() && cleanupCommands.isEmpty(), nowNanos)) {
             case Cutover.Step.Wait() -> {}
             case Cutover.Step.Ask(List<List<String>> commands) -> ask(commands, nowNanos);
@@ -184,8 +190,8 @@ final class SourceSession implements SourceControlConnection.Listener {
                 cleanupCommands.addAll(attempt.cleanupCommands());
                 leave();
                 member.applyEffects(side.cutOver());
-                outcome = attempt.outcome(core.clock().nanos());
-                core.log().notice("Cut over from " + access + ": " + outcome);
+                outcome = attempt.outcome(env.clock().nanos());
+                env.log().notice("Cut over from " + access + ": " + outcome);
             }
         }
         if (attempt.stage() == Cutover.Stage.FAILED) {

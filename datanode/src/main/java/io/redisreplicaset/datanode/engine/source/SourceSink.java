@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.source;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.NodeLog;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -26,7 +29,7 @@ import java.util.function.Supplier;
 /// loaded into a temporary keyspace and swapped in. The master then continues under a new replication ID at a higher
 /// offset, so its replicas do a full sync too, and those that have finished it win an election.
 final class SourceSink implements ReplicationSink {
-    private final EngineCore core;
+    private final NodeLog log; private final Dataset dataset; private final ReplicationStream stream;
     private final SourcePorts ports;
     private final SourcePorts.Member member;
     private final SourceAccess access;
@@ -42,12 +45,12 @@ final class SourceSink implements ReplicationSink {
 
     /// @param info supplies the source's latest INFO reply
     SourceSink(
-            EngineCore core,
+            NodeLog log, Dataset dataset, ReplicationStream stream,
             SourcePorts ports,
             SourcePorts.Member member,
             SourceAccess access,
             Supplier<Optional<SourceInfo>> info) {
-        this.core = core;
+        this.log = log; this.dataset = dataset; this.stream = stream;
         this.ports = ports;
         this.member = member;
         this.access = access;
@@ -117,7 +120,7 @@ final class SourceSink implements ReplicationSink {
             refusal = Optional.of(new Refusal("the source refuses PSYNC, as many managed services do", false));
         } else if (id.get().equals(ports.lineage().history().id())) {
             refusal = Optional.of(new Refusal("the source is this set itself, or a replica of it", false));
-        } else if (!FullSyncPolicy.allows(held, core.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
+        } else if (!FullSyncPolicy.allows(held, dataset.holdsData(), new SourcePosition(id.get(), offset), info.get())) {
             refusal = Optional.of(new Refusal(
                     "the source may be missing writes that this set holds: it offers " + new SourcePosition(id.get(), offset)
                             + ", and the set holds " + held.orElseThrow(),
@@ -128,7 +131,7 @@ final class SourceSink implements ReplicationSink {
 
     @Override
     public UpstreamLoad beginFullSync(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
-        core.log().notice("Loading a full sync from the source " + access + " into a temporary keyspace");
+        log.notice("Loading a full sync from the source " + access + " into a temporary keyspace");
         return UpstreamLoad.beside(ports.loads(), new FullSync(new SourcePosition(id.orElseThrow(), offset)), framing);
     }
 
@@ -160,10 +163,10 @@ final class SourceSink implements ReplicationSink {
         @Override
         public void failed() {
             boolean isGivenUp = isCurrent() && member.side().position().isEmpty();
-            if (isGivenUp && ports.loads().lastLackedMemory() && core.holdsData()) {
-                core.log().warning("Not enough memory for both the full sync and the data that it replaces: dropping" + " the old data first");
+            if (isGivenUp && ports.loads().lastLackedMemory() && dataset.holdsData()) {
+                log.warning("Not enough memory for both the full sync and the data that it replaces: dropping" + " the old data first");
                 ports.stopReaders().run();
-                core.dropData();
+                dataset.dropData();
                 ports.lineage().renew();
                 member.applyEffects(member.side().emptied());
             }
@@ -201,12 +204,12 @@ final class SourceSink implements ReplicationSink {
 
     @Override
     public void applied(byte[] bytes, int offset, int length) {
-        core.stream().append(bytes, offset, length);
+        stream.append(bytes, offset, length);
     }
 
     @Override
     public void applied(Chunks bytes) {
-        bytes.writeTo(core.stream());
+        bytes.writeTo(stream);
     }
 
     /// Handles an epoch marker (the stream entry that starts a master's term) from the import source by appending

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.Engine;
@@ -11,13 +14,13 @@ import io.redisreplicaset.datanode.engine.SetMembership;
 /// Redis exits in that case; this node keeps its data and resumes when the disk recovers. A replica set member never
 /// pauses: it reports the disk error, and may be needed for the write quorum.
 final class DiskErrorHold {
-    private final EngineCore core;
+    private final Settings settings; private final NodeLog log; private final AofBuffer aofBuffer;
     private final Engine engine;
     private final SetMembership membership;
     private boolean wasHolding;
 
-    DiskErrorHold(EngineCore core, Engine engine, SetMembership membership) {
-        this.core = core;
+    DiskErrorHold(Settings settings, NodeLog log, AofBuffer aofBuffer, Engine engine, SetMembership membership) {
+        this.settings = settings; this.log = log; this.aofBuffer = aofBuffer;
         this.engine = engine;
         this.membership = membership;
     }
@@ -25,13 +28,13 @@ final class DiskErrorHold {
     /// Whether the replication stream must pause. Logs each change.
     boolean holdsStream() {
         boolean holds = (engine.snapshots().failedToSave()
-                        || !core.aofBuffer().writeError().isEmpty())
+                        || !aofBuffer.writeError().isEmpty())
                 && !membership.isMember()
-                && !core.settings().isOn(Directives.REPLICA_IGNORE_DISK_ERRORS);
+                && !settings.isOn(Directives.REPLICA_IGNORE_DISK_ERRORS);
         if (holds && !wasHolding) {
-            core.log().warning("Pausing replication from MASTER because disk writes fail. Fix the disk, or set " + "replica-ignore-disk-write-errors yes");
+            log.warning("Pausing replication from MASTER because disk writes fail. Fix the disk, or set " + "replica-ignore-disk-write-errors yes");
         } else if (wasHolding && !holds) {
-            core.log().notice("Resuming replication from MASTER");
+            log.notice("Resuming replication from MASTER");
         }
         wasHolding = holds;
         return holds;

@@ -1,4 +1,6 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.replication.ReplicationStream;
+import io.redisreplicaset.datanode.engine.AofBuffer;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -14,7 +16,7 @@ import java.util.Optional;
 ///
 /// @param idChanged called when the replication ID changes, which readers of the stream must learn
 public record ReplicaSink(
-        EngineCore core, ReplicationLineage lineage, SetMembership membership, UpstreamLoads loads, Runnable idChanged)
+        ReplicationStream stream, AofBuffer aofBuffer, ReplicationLineage lineage, SetMembership membership, UpstreamLoads loads, Runnable idChanged)
         implements ReplicationSink {
 
     @Override
@@ -39,7 +41,7 @@ public record ReplicaSink(
 
     @Override
     public long syncedOffset() {
-        return core.aofBuffer().file().syncedOffset();
+        return aofBuffer.file().syncedOffset();
     }
 
     /// Does nothing: the warning is already logged, and the coordinator needs only the link state.
@@ -89,14 +91,14 @@ public record ReplicaSink(
 
     @Override
     public void applied(byte[] bytes, int offset, int length) {
-        core.stream().append(bytes, offset, length);
-        membership.applied(core.stream().offset());
+        stream.append(bytes, offset, length);
+        membership.applied(stream.offset());
     }
 
     @Override
     public void applied(Chunks bytes) {
-        bytes.writeTo(core.stream());
-        membership.applied(core.stream().offset());
+        bytes.writeTo(stream);
+        membership.applied(stream.offset());
     }
 
     @Override
@@ -107,7 +109,7 @@ public record ReplicaSink(
     @Override
     public void markerApplied(String marker, byte[] bytes, int offset, int length) {
         applied(bytes, offset, length);
-        if (!membership.markerApplied(marker, core.stream().offset())) {
+        if (!membership.markerApplied(marker, stream.offset())) {
             // Unreachable: `mayContinueWith` accepted this marker before it was executed.
             throw new IllegalStateException("epoch marker rejected after it passed validation: " + marker);
         }

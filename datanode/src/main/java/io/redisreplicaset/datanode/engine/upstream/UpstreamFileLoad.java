@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.engine.NodeLog;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.config.Settings;
+import io.redisreplicaset.datanode.engine.Functions;
 
 import io.netty.buffer.Unpooled;
 import io.redisreplicaset.datanode.config.Directives;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///   take… --arrived--> flushing to disk --committed--> loading from disk --> renamed, if kept --> IN_PLACE
 /// ```
 final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Listener {
-    private final EngineCore core;
+    private final Settings settings; private final NodeLog log; private final Keyspace keyspace; private final Functions functions;
     private final SnapshotLoads loads;
     private final UpstreamTarget target;
     private final SnapshotDisk disk;
@@ -50,7 +54,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     /// exists.
     private final class Checked implements RdbVisitor {
         private final SnapshotAux aux = new SnapshotAux();
-        private final FunctionLibraries libraries = core.functions().blank();
+        private final FunctionLibraries libraries = functions.blank();
 
         @Override
         public void aux(String name, String value) {
@@ -59,12 +63,12 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
 
         @Override
         public void library(byte[] source) throws RdbFormatException {
-            core.functions().read(source, libraries, false, checker.offset());
+            functions.read(source, libraries, false, checker.offset());
         }
 
         @Override
         public void database(int index) throws RdbFormatException {
-            SnapshotLoad.requireDatabase(index, core.keyspace(), checker.offset());
+            SnapshotLoad.requireDatabase(index, keyspace, checker.offset());
         }
 
         @Override
@@ -88,15 +92,15 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
 
     /// @param keepsFile whether the file becomes this node's RDB file once loaded
     UpstreamFileLoad(
-            EngineCore core, SnapshotLoads loads, UpstreamTarget target, SnapshotDisk disk, boolean keepsFile) {
+            Settings settings, NodeLog log, Keyspace keyspace, Functions functions, SnapshotLoads loads, UpstreamTarget target, SnapshotDisk disk, boolean keepsFile) {
         this.keepsFile = keepsFile;
-        this.core = core;
+        this.settings = settings; this.log = log; this.keyspace = keyspace; this.functions = functions;
         this.loads = loads;
         this.target = target;
         this.disk = disk;
         this.checked = new Checked();
-        this.checker = new RdbReader(checked, core.settings().isOn(Directives.RDB_CHECKSUM));
-        this.directory = core.settings().get(Directives.DIR);
+        this.checker = new RdbReader(checked, settings.isOn(Directives.RDB_CHECKSUM));
+        this.directory = settings.get(Directives.DIR);
         this.fileName = disk.temporaryName();
         this.file = disk.createInBackground(directory, fileName, this);
     }
@@ -150,7 +154,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
         disk.remove(
                 directory,
                 fileName,
-                why -> core.log().warning("Could not remove " + fileName + " (it will be removed at the next startup): " + why));
+                why -> log.warning("Could not remove " + fileName + " (it will be removed at the next startup): " + why));
     }
 
     @Override
@@ -197,7 +201,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             target.empty();
             // For a small RDB, make clients wait instead of replying -LOADING. Redis loads this many bytes before it
             // serves any client, so its clients never see that error.
-            if (open.size() < core.settings().whole(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
+            if (open.size() < settings.whole(Directives.LOADING_EVENTS_INTERVAL_BYTES)) {
                 target.holdClients();
             }
             loading = loads.load(SnapshotLoad.Mode.inPlace(open.size()), open, new SnapshotLoad.Listener() {});
@@ -216,7 +220,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
             isRenaming = true;
             // Block saves until the rename is done, or this older file could overwrite a newer one.
             target.enterLoading();
-            disk.rename(directory, fileName, core.settings().get(Directives.DB_FILENAME), this::renamed);
+            disk.rename(directory, fileName, settings.get(Directives.DB_FILENAME), this::renamed);
         }
         if (keepsFile && !isRenamed) {
             return Progress.BUSY;
@@ -228,7 +232,7 @@ final class UpstreamFileLoad implements UpstreamLoad, BackgroundSnapshotFile.Lis
     private void renamed(Optional<String> refusal) {
         isRenamed = true;
         refusal.ifPresent(why -> {
-            core.log().warning("The snapshot from MASTER is loaded, but not kept on disk: " + why);
+            log.warning("The snapshot from MASTER is loaded, but not kept on disk: " + why);
             removeFile();
         });
     }

@@ -1,4 +1,10 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.AofBuffer;
+import io.redisreplicaset.datanode.engine.MemoryPressure;
+import io.redisreplicaset.datanode.command.ClientRegistry;
+import io.redisreplicaset.datanode.command.NodeStats;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
 
 import io.redisreplicaset.datanode.command.Client;
 import io.redisreplicaset.datanode.command.Connection.StopReason;
@@ -26,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class UpstreamFollower {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats; private final Keyspace keyspace; private final MemoryPressure pressure; private final ClientRegistry clients;
     private final Engine engine;
     private final ReplicationSink sink;
     private final SetMembership membership;
@@ -47,19 +53,19 @@ public final class UpstreamFollower {
     private @Nullable UpstreamLoad load;
 
     public UpstreamFollower(
-            EngineCore core,
+            Environment env, NodeStats stats, Keyspace keyspace, AofBuffer aofBuffer, MemoryPressure pressure, ClientRegistry clients,
             Engine engine,
             SetMembership membership,
             UpstreamConnection.Connector connector,
             ReplicationSink sink) {
-        this.core = core;
+        this.env = env; this.stats = stats; this.keyspace = keyspace; this.pressure = pressure; this.clients = clients;
         this.engine = engine;
         this.sink = sink;
         this.membership = membership;
         this.connector = connector;
-        this.writer = new UpstreamWriter(core, membership);
-        this.diskErrors = new DiskErrorHold(core, engine, membership);
-        long detectionMillis = core.settings().whole(Directives.REPLICASET_DETECTION_MILLIS);
+        this.writer = new UpstreamWriter(env.settings(), stats, membership);
+        this.diskErrors = new DiskErrorHold(env.settings(), env.log(), aofBuffer, engine, membership);
+        long detectionMillis = env.settings().whole(Directives.REPLICASET_DETECTION_MILLIS);
         this.stall = new StreamStall(TimeUnit.MILLISECONDS.toNanos(detectionMillis) / 2);
     }
 
@@ -125,7 +131,7 @@ public final class UpstreamFollower {
         LinkState before = link.state();
         try {
             for (LinkEvent next = events.pollFirst(); next != null; next = events.pollFirst()) {
-                link.next(next, core.clock().nanos()).forEach(this::execute);
+                link.next(next, env.clock().nanos()).forEach(this::execute);
             }
         } finally {
             isDispatching = false;
@@ -151,10 +157,10 @@ public final class UpstreamFollower {
             case LinkAction.DropSnapshot() -> dropSnapshot();
             case LinkAction.Log(boolean isWarning, String line) -> {
                 if (isWarning) {
-                    core.log().warning(line);
+                    env.log().warning(line);
                     sink.warned(line);
                 } else {
-                    core.log().notice(line);
+                    env.log().notice(line);
                 }
             }
         }
@@ -201,10 +207,10 @@ public final class UpstreamFollower {
         if (open == null) {
             return;
         }
-        Client client = new Client(core.clients().newId(), open, core.clock().unixMillis());
+        Client client = new Client(clients.newId(), open, env.clock().unixMillis());
         client.kind(Client.Kind.UPSTREAM);
-        core.clients().add(client);
-        stream = new UpstreamStream(core, engine, client, sink, membership);
+        clients.add(client);
+        stream = new UpstreamStream(env, stats, keyspace, pressure, engine, client, sink, membership);
     }
 
     // ------------------------------------------------------------------ full sync
@@ -262,7 +268,7 @@ public final class UpstreamFollower {
         load = null;
         if (running != null) {
             running.cancel();
-            core.log()
+            env.log()
                     .warning("Internal error in RDB from MASTER: the transfer was interrupted after "
                             + (reader == null ? 0 : reader.bytesRead()) + " bytes");
         }
@@ -301,8 +307,8 @@ public final class UpstreamFollower {
             if (open == null || !isPresent()) {
                 return;
             }
-            core.stats().replicationInputBytes += to - from;
-            link.bytesReceived(core.clock().nanos());
+            stats.replicationInputBytes += to - from;
+            link.bytesReceived(env.clock().nanos());
             inbox.take(bytes, from, to, UpstreamFollower.this::read);
             if (isPresent()) {
                 open.readMore(inbox.isEmpty(), StopReason.FULL_INBOX);
@@ -385,7 +391,7 @@ public final class UpstreamFollower {
     ///
     /// @return the number of bytes consumed, always 0
     private int hold(String reason) {
-        stall.held(reason, core.clock().nanos());
+        stall.held(reason, env.clock().nanos());
         return 0;
     }
 
@@ -487,7 +493,7 @@ public final class UpstreamFollower {
             if (!diskErrors.holdsStream()) {
                 writer.ack(open, sink.offset(), sink.syncedOffset(), link.upstreamIsMember(), probe);
             }
-            link.acked(core.clock().nanos());
+            link.acked(env.clock().nanos());
         }
     }
 
@@ -515,7 +521,7 @@ public final class UpstreamFollower {
 
     public void tick(long nowNanos) {
         if (link.state() != LinkState.NONE) {
-            feed(new LinkEvent.Tick(core.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND));
+            feed(new LinkEvent.Tick(env.settings().whole(Directives.REPL_TIMEOUT_SECONDS) * NANOS_A_SECOND));
         }
     }
 

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.engine.MemoryUse;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.EngineCore;
@@ -15,7 +18,7 @@ import java.util.Optional;
 
 /// Chooses how the RDB of a full sync is loaded.
 public final class UpstreamLoads {
-    private final EngineCore core;
+    private final Environment env; private final Dataset dataset; private final MemoryUse memoryUse;
     private final ReplicationLineage lineage;
     private final Runnable stopReaders;
     private final SetMembership membership;
@@ -24,13 +27,13 @@ public final class UpstreamLoads {
 
     /// @param stopReaders stops everything that reads the data or the replication stream, such as replicas
     public UpstreamLoads(
-            EngineCore core,
+            Environment env, Dataset dataset, MemoryUse memoryUse,
             ReplicationLineage lineage,
             Runnable stopReaders,
             SetMembership membership,
             SnapshotLoads loads,
             SnapshotDisk disk) {
-        this.core = core;
+        this.env = env; this.dataset = dataset; this.memoryUse = memoryUse;
         this.lineage = lineage;
         this.stopReaders = stopReaders;
         this.membership = membership;
@@ -60,21 +63,21 @@ public final class UpstreamLoads {
     ///
     /// @param id the announced replication ID; empty if the upstream predates PSYNC
     UpstreamLoad begin(SnapshotFraming framing, Optional<ReplicationId> id, long offset) {
-        UpstreamTarget target = new UpstreamTarget(core, lineage, stopReaders, membership, id, offset);
+        UpstreamTarget target = new UpstreamTarget(env.clock(), env.log(), dataset, lineage, stopReaders, membership, id, offset);
         long expectedBytes = expectedBytes(framing);
         if (membership.isMember()) {
             return new UpstreamMemberLoad(facts -> forMember(facts, target, expectedBytes));
         }
-        String loadMode = core.settings().get(Directives.REPL_DISKLESS_LOAD);
+        String loadMode = env.settings().get(Directives.REPL_DISKLESS_LOAD);
         if (loadMode.equals("swapdb")) {
             return new UpstreamMemoryLoad(loads, target, true, expectedBytes);
         }
-        if (loadMode.equals("on-empty-db") && !core.holdsData()) {
+        if (loadMode.equals("on-empty-db") && !dataset.holdsData()) {
             return new UpstreamMemoryLoad(loads, target, false, expectedBytes);
         }
-        boolean wantsNoFile = core.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
-                && core.settings().get(Directives.SAVE).isEmpty();
-        return new UpstreamFileLoad(core, loads, target, disk, !wantsNoFile);
+        boolean wantsNoFile = env.settings().isOn(Directives.RDB_DELETE_SYNC_FILES)
+                && env.settings().get(Directives.SAVE).isEmpty();
+        return new UpstreamFileLoad(env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, !wantsNoFile);
     }
 
     static long expectedBytes(SnapshotFraming framing) {
@@ -86,7 +89,7 @@ public final class UpstreamLoads {
         // Trust the RDB's `used-mem` field only if a replica set member wrote it, which an epoch marker shows. Redis
         // measures memory differently.
         long copyBytes = facts.marker().isPresent() ? facts.memoryBytes() : FullSyncLoadMode.UNKNOWN;
-        LoadMemoryBudget budget = core.memoryUse().loadBudget();
+        LoadMemoryBudget budget = memoryUse.loadBudget();
         return switch (FullSyncLoadMode.of(membership.mustKeepData(), copyBytes, loads.lastLackedMemory(), budget)) {
             case NOWHERE -> throw new UpstreamMemberLoad.Refusal(budget.refusal(copyBytes));
             case OVER_THE_DATA -> {
@@ -95,8 +98,8 @@ public final class UpstreamLoads {
             }
             case BESIDE_THE_DATA -> new UpstreamMemoryLoad(loads, target, true, expectedBytes);
             case IN_A_FILE_FIRST -> {
-                core.log().notice("Not enough memory for both the old and the new data: saving the full sync to " + "disk first");
-                yield new UpstreamFileLoad(core, loads, target, disk, false);
+                env.log().notice("Not enough memory for both the old and the new data: saving the full sync to " + "disk first");
+                yield new UpstreamFileLoad(env.settings(), env.log(), dataset.keyspace(), dataset.functions(), loads, target, disk, false);
             }
         };
     }

@@ -1,4 +1,8 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.engine.Environment;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import io.redisreplicaset.datanode.engine.MemoryPressure;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.buffer.Chunks;
 import io.redisreplicaset.datanode.command.Client;
@@ -34,7 +38,7 @@ final class UpstreamStream implements StreamReader.Applier {
     /// Replicated commands that do not depend on the selected database.
     private static final List<String> DATABASE_INDEPENDENT = List.of("ping", "replconf", "multi");
 
-    private final EngineCore core;
+    private final Environment env; private final NodeStats stats;
     private final Engine engine;
     private final Client client;
     private final ReplicationSink sink;
@@ -71,14 +75,14 @@ final class UpstreamStream implements StreamReader.Applier {
         }
     }
 
-    UpstreamStream(EngineCore core, Engine engine, Client client, ReplicationSink sink, SetMembership membership) {
-        this.core = core;
+    UpstreamStream(Environment env, NodeStats stats, Keyspace keyspace, MemoryPressure pressure, Engine engine, Client client, ReplicationSink sink, SetMembership membership) {
+        this.env = env; this.stats = stats;
         this.engine = engine;
-        this.reader = new StreamReader(core.pressure()::allocateForStream, core.pressure()::clearHeapForStream);
+        this.reader = new StreamReader(pressure::allocateForStream, pressure::clearHeapForStream);
         this.client = client;
         this.sink = sink;
         this.membership = membership;
-        this.isDatabaseMissing = sink.database() >= core.keyspace().databaseCount();
+        this.isDatabaseMissing = sink.database() >= keyspace.databaseCount();
         client.database(isDatabaseMissing ? 0 : sink.database());
     }
 
@@ -173,12 +177,12 @@ final class UpstreamStream implements StreamReader.Applier {
                 return After.STOP;
             }
             discarded.clear();
-            long changesBefore = core.stats().dirty;
+            long changesBefore = stats.dirty;
             UnappliedCommand failed = engine.runFromUpstream(client, request, discarded);
             if (failed != null) {
                 report(
                         failed,
-                        core.stats().dirty == changesBefore ? ApplyError.Kind.REFUSED : ApplyError.Kind.HALF_APPLIED);
+                        stats.dirty == changesBefore ? ApplyError.Kind.REFUSED : ApplyError.Kind.HALF_APPLIED);
             }
         }
         if (request.isTruncated() && applyError == null) {
@@ -221,8 +225,8 @@ final class UpstreamStream implements StreamReader.Applier {
 
     /// Handles a command that succeeded on the upstream but failed here, which makes the two data sets diverge.
     private void report(UnappliedCommand failed, ApplyError.Kind kind) {
-        core.stats().unexpectedErrorReplies++;
-        core.log()
+        stats.unexpectedErrorReplies++;
+        env.log()
                 .warning("== CRITICAL == This replica is sending an error to its master: '" + failed.error()
                         + "' after processing the command '" + failed.name() + "'");
         if (failed.lackedMemory() || (membership.isMember() && !failed.isMessage())) {
@@ -238,8 +242,8 @@ final class UpstreamStream implements StreamReader.Applier {
     /// writable replica such errors are to be expected.
     private boolean panics() {
         return !membership.isMember()
-                && core.settings().isOn(Directives.REPLICA_READ_ONLY)
-                && !core.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("ignore");
+                && env.settings().isOn(Directives.REPLICA_READ_ONLY)
+                && !env.settings().get(Directives.PROPAGATION_ERROR_BEHAVIOR).equals("ignore");
     }
 
     @Override

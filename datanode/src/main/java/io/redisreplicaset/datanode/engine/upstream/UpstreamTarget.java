@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.engine.Dataset;
+import io.redisreplicaset.datanode.engine.Clock;
+import io.redisreplicaset.datanode.engine.NodeLog;
 
 import io.redisreplicaset.datanode.engine.EngineCore;
 import io.redisreplicaset.datanode.engine.ReplicationLineage;
@@ -13,7 +16,7 @@ final class UpstreamTarget implements FullSyncListener {
     /// How long clients block on a small RDB load before they get -LOADING, in case the disk hangs.
     private static final long BRIEF_NANOS = 2_000_000_000;
 
-    private final EngineCore core;
+    private final Clock clock; private final NodeLog log; private final Dataset dataset;
     private final ReplicationLineage lineage;
     private final Runnable stopReaders;
     private final SetMembership membership;
@@ -27,13 +30,13 @@ final class UpstreamTarget implements FullSyncListener {
     /// @param id the announced replication ID; empty if the upstream predates PSYNC
     /// @param offset the RDB's replication offset
     UpstreamTarget(
-            EngineCore core,
+            Clock clock, NodeLog log, Dataset dataset,
             ReplicationLineage lineage,
             Runnable stopReaders,
             SetMembership membership,
             Optional<ReplicationId> id,
             long offset) {
-        this.core = core;
+        this.clock = clock; this.log = log; this.dataset = dataset;
         this.lineage = lineage;
         this.stopReaders = stopReaders;
         this.membership = membership;
@@ -49,17 +52,17 @@ final class UpstreamTarget implements FullSyncListener {
         if (!isOfThisHistory && !membership.isMember()) {
             enterLoading();
         }
-        core.log().notice("MASTER <-> REPLICA sync: Loading DB in memory, alongside the old data");
+        log.notice("MASTER <-> REPLICA sync: Loading DB in memory, alongside the old data");
     }
 
     /// Drops the old data and stops everything that reads its replication stream.
     void empty() {
-        core.log().notice("MASTER <-> REPLICA sync: Loading DB in memory");
+        log.notice("MASTER <-> REPLICA sync: Loading DB in memory");
         stopReaders.run();
         // A running snapshot would keep the old data's memory from being freed.
-        core.keyspace().memory().endSnapshot();
+        dataset.keyspace().memory().endSnapshot();
         lineage.forget();
-        core.dropData();
+        dataset.dropData();
         isEmptied = true;
     }
 
@@ -78,8 +81,7 @@ final class UpstreamTarget implements FullSyncListener {
     @Override
     public void onLoaded(RdbMetadata facts) {
         exitLoading();
-        core.awaitsFullSync(false);
-        core.diskOutranksMemory(false);
+        dataset.state().fullSyncCompleted();
         int database = facts.position().map(ReplicationPosition::streamDatabase).orElse(0);
         if (id.isEmpty()) {
             lineage.replacedWithoutId();
@@ -101,11 +103,11 @@ final class UpstreamTarget implements FullSyncListener {
     public void failed() {
         exitLoading();
         if (isEmptied) {
-            core.dropData();
+            dataset.dropData();
             if (membership.isMember()) {
                 membership.onDataDiscarded();
             } else {
-                core.diskOutranksMemory(true);
+                dataset.state().standaloneDataDiscarded();
             }
         }
     }
@@ -113,26 +115,26 @@ final class UpstreamTarget implements FullSyncListener {
     /// Makes clients get -LOADING until the full sync completes or fails.
     void enterLoading() {
         isHidden = true;
-        core.loading(true);
+        dataset.state().beginLoading();
     }
 
     /// Blocks clients until this load ends, instead of replying -LOADING.
     void holdClients() {
-        briefUntilNanos = core.clock().nanos() + BRIEF_NANOS;
-        core.loadProgress().brief(true);
+        briefUntilNanos = clock.nanos() + BRIEF_NANOS;
+        dataset.loadProgress().brief(true);
     }
 
     void releaseClientsIfOverdue() {
-        if (core.clock().nanos() - briefUntilNanos >= 0) {
-            core.loadProgress().brief(false);
+        if (clock.nanos() - briefUntilNanos >= 0) {
+            dataset.loadProgress().brief(false);
         }
     }
 
     private void exitLoading() {
-        core.loadProgress().brief(false);
+        dataset.loadProgress().brief(false);
         if (isHidden) {
             isHidden = false;
-            core.loading(false);
+            dataset.state().endLoading();
         }
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.upstream;
+import io.redisreplicaset.datanode.command.NodeStats;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.Settings;
@@ -25,20 +26,19 @@ final class UpstreamWriter {
     private static final byte[] OLD_SYNC = Ascii.bytes("SYNC\r\n");
     private static final byte[] EMPTY_LINE = {'\n'};
 
-    private final EngineCore core;
+    private final Settings settings; private final NodeStats stats;
     private final SetMembership membership;
     private final RespWriter writer = new RespWriter(512);
     private final Map<String, Ack> relayed = new LinkedHashMap<>();
     private boolean isAckWanted;
 
-    UpstreamWriter(EngineCore core, SetMembership membership) {
-        this.core = core;
+    UpstreamWriter(Settings settings, NodeStats stats, SetMembership membership) {
+        this.settings = settings; this.stats = stats;
         this.membership = membership;
     }
 
     HandshakeParameters handshakeParameters(UpstreamConnection upstream) {
         Optional<ReplicaHello> hello = membership.hello();
-        Settings settings = core.settings();
         long announcedPort = settings.whole(Directives.REPLICA_ANNOUNCE_PORT);
         return new HandshakeParameters(
                 settings.get(Directives.MASTER_USER),
@@ -138,7 +138,7 @@ final class UpstreamWriter {
 
     private void sendWritten(@Nullable UpstreamConnection to) {
         if (to != null) {
-            core.stats().replicationOutputBytes += writer.length();
+            stats.replicationOutputBytes += writer.length();
             to.send(writer.buffer(), 0, writer.length());
         }
     }

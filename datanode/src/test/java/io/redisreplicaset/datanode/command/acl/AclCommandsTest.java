@@ -94,7 +94,7 @@ final class AclCommandsTest {
     @Test
     void the_user_of_the_set_stays_whatever_is_said_of_users() {
         ann.client().loggedIn(InternalUser.OPERATOR.user());
-        node.core.access().useFile(new FileInMemory("user bob on"));
+        node.core.clientState().access().useFile(new FileInMemory("user bob on"));
 
         assertThat(admin.send("ACL SETUSER replicaset on")).startsWith("-ERR ");
         assertThat(admin.send("ACL DELUSER replicaset")).startsWith("-ERR ");
@@ -107,7 +107,7 @@ final class AclCommandsTest {
     @Test
     void users_are_kept_in_their_file() {
         FileInMemory file = new FileInMemory("user ann on nopass +@all\n");
-        node.core.access().useFile(file);
+        node.core.clientState().access().useFile(file);
         assertThat(admin.send("ACL LOAD")).isEqualTo("+OK");
         assertThat(ann.send("AUTH ann x")).isEqualTo("+OK");
         admin.send("ACL SETUSER bob +get");
@@ -128,11 +128,11 @@ final class AclCommandsTest {
     void the_configuration_gets_a_line_for_each_user_that_requirepass_does_not_make() {
         admin.send("CONFIG SET requirepass secret");
         admin.send("ACL SETUSER bob +get");
-        assertThat(node.core.access().linesForConfig()).containsExactly("user bob off resetchannels -@all +get");
+        assertThat(node.core.clientState().access().linesForConfig()).containsExactly("user bob off resetchannels -@all +get");
 
         admin.send("ACL SETUSER default -flushall");
 
-        assertThat(node.core.access().linesForConfig()).hasSize(2).anyMatch(line -> line.endsWith(" +@all -flushall"));
+        assertThat(node.core.clientState().access().linesForConfig()).hasSize(2).anyMatch(line -> line.endsWith(" +@all -flushall"));
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class LatencyCommandsTest {
     private final EngineUnderTest node = new EngineUnderTest();
     private final ClientUnderTest client = node.client();
-    private final LatencyMonitor monitor = node.core.latency();
+    private final LatencyMonitor monitor = node.core.diagnostics().latency();
 
     private void took(String event, long millis) {
         monitor.took(event, millis * 1_000_000, node.clock.unixMillis());

@@ -80,7 +80,7 @@ final class MemoryCommandsTest {
         client.send("FLUSHALL ASYNC");
         assertThat(client.send("INFO memory")).contains("lazyfree_pending_objects:5000", "lazyfreed_objects:0");
 
-        while (node.core.keyspace().hasPendingLazyFree()) {
+        while (node.core.dataset().keyspace().hasPendingLazyFree()) {
             node.turn();
         }
 

@@ -79,7 +79,7 @@ final class ReportedKeysTest {
     }
 
     private boolean isUntouched(String word) {
-        StoredKey key = node.core.keyspace().database(0).find(Ascii.bytes(word));
+        StoredKey key = node.core.dataset().keyspace().database(0).find(Ascii.bytes(word));
         return key != null && key.isExpired(node.clock.unixMillis());
     }
 

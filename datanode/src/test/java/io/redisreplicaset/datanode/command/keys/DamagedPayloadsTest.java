@@ -237,7 +237,7 @@ final class DamagedPayloadsTest {
         client.send("FLUSHALL SYNC");
         node.turn();
         node.history();
-        return node.core.keyspace().memory().usedBytes();
+        return node.core.dataset().keyspace().memory().usedBytes();
     }
 
     /// The value of the key `k`, without version and checksum.

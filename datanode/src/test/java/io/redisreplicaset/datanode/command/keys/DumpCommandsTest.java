@@ -81,7 +81,7 @@ final class DumpCommandsTest {
     @ValueSource(strings = {"020201610161", "0200", "0400", "050101", "0301016100", "0c00", "6300", "00c3"})
     void keeps_nothing_of_what_is_no_value(String valueInHex) {
         client.send("SET k old");
-        long before = node.core.keyspace().memory().usedBytes();
+        long before = node.core.dataset().keyspace().memory().usedBytes();
         byte[] payload = PayloadFooter.behind(HexFormat.of().parseHex(valueInHex));
 
         assertThat(restore("new", payload)).isEqualTo("-ERR Bad data format");
@@ -89,7 +89,7 @@ final class DumpCommandsTest {
                 .isEqualTo("-ERR Bad data format");
 
         assertThat(client.send("GET k")).isEqualTo("\"old\"");
-        assertThat(node.core.keyspace().memory().usedBytes()).isEqualTo(before);
+        assertThat(node.core.dataset().keyspace().memory().usedBytes()).isEqualTo(before);
     }
 
     /// RESTORE is propagated with an absolute expiry time, as in redis-server 7.0.15.

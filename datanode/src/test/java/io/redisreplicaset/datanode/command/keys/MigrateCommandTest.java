@@ -223,14 +223,14 @@ final class MigrateCommandTest {
     @Test
     void a_client_that_goes_away_leaves_nothing_behind() {
         client.send("SET k v");
-        long taken = node.core.clients().queryBufferBudget().takenBytes();
+        long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 k 0 0");
-        assertThat(node.core.clients().queryBufferBudget().takenBytes()).isGreaterThan(taken);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isGreaterThan(taken);
 
         client.disconnect();
 
         assertThat(transfer().hasEnded()).isTrue();
-        assertThat(node.core.clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
         transfer().answered(null);
         node.turn();
         assertThat(other.send("EXISTS k")).isEqualTo(":1");
@@ -239,10 +239,10 @@ final class MigrateCommandTest {
     @Test
     void what_waited_is_let_go_with_the_answer_and_the_next_move_is_a_new_one() {
         client.send("MSET a 1 b 2");
-        long taken = node.core.clients().queryBufferBudget().takenBytes();
+        long taken = node.core.clientState().clients().queryBufferBudget().takenBytes();
         client.send("MIGRATE host 6379 a 0 0");
         taken();
-        assertThat(node.core.clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
+        assertThat(node.core.clientState().clients().queryBufferBudget().takenBytes()).isEqualTo(taken);
 
         assertThat(client.send("MIGRATE host 6379 b 0 0")).isEmpty();
         assertThat(taken()).isEqualTo("+OK");

@@ -61,16 +61,16 @@ final class AofNode implements AofHistory, ProcessExit {
         node = new EngineUnderTest(
                 Stream.concat(usual, Stream.of(configuration)).toArray(String[]::new));
         SnapshotDisk disk = volume.snapshots(worker, ownerTasks::add);
-        SnapshotScheduler walks = new SnapshotScheduler(node.core, disk, walker, ownerTasks::add);
-        SnapshotLoads loads = new SnapshotLoads(node.core);
+        SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, walker, ownerTasks::add);
+        SnapshotLoads loads = new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState());
         file = new AppendOnlyFile(
-                node.core,
+                node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.writePath(), node.core.memoryLimits(),
                 new AppendOnlyFile.Ports(
                         volume, worker, ownerTasks::add, disk, walks, loads, () -> node.engine, isMember),
                 this);
         file.watchConfig(node.config);
-        RdbStartupLoader snapshot = new RdbStartupLoader(node.core, loads, disk, this);
-        start = new AofStartupLoader(file, snapshot, this);
+        RdbStartupLoader snapshot = new RdbStartupLoader(node.core.env(), node.core.dataset(), loads, disk, this);
+        start = new AofStartupLoader(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.writePath().aofBuffer(), node.core.memoryLimits(), file, snapshot, this);
         parts = List.of(walks, file, snapshot, start);
         client = node.client();
     }
@@ -152,13 +152,13 @@ final class AofNode implements AofHistory, ProcessExit {
 
     long offset() {
         return loaded.position().map(ReplicationPosition::offset).orElse(0L)
-                + node.core.stream().offset();
+                + node.core.writePath().stream().offset();
     }
 
     /// Releases the resources that a process exit would release.
     void end() {
         file.writer.directory().close();
-        node.core.keyspace().memory().close();
+        node.core.dataset().keyspace().memory().close();
     }
 
     @Override

@@ -219,7 +219,7 @@ final class AppendOnlyFileTest {
     @Test
     void changes_that_wait_for_the_disk_share_the_heap_of_requests_that_wait() {
         AofNode aof = AofNode.alone(directory);
-        var room = aof.node.core.clients().queryBufferBudget();
+        var room = aof.node.core.clientState().clients().queryBufferBudget();
 
         aof.client.send("SET a " + "x".repeat(10_000));
         assertThat(room.takenBytes()).isGreaterThan(10_000);
@@ -234,13 +234,13 @@ final class AppendOnlyFileTest {
     @Test
     void what_an_upstream_sends_does_not_pile_up_before_a_full_disk() {
         AofNode aof = AofNode.alone(directory);
-        aof.node.core.memoryUse().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
+        aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
         aof.volume.refuses = _ -> true;
 
         for (int i = 0; i < 50; i++) {
             aof.node.fromUpstream("APPEND", "a", "x".repeat(10_000));
             aof.turn();
-            assertThat(aof.node.core.aofBuffer().bytes()).isLessThanOrEqualTo(128 * 1024);
+            assertThat(aof.node.core.writePath().aofBuffer().bytes()).isLessThanOrEqualTo(128 * 1024);
         }
         aof.volume.refuses = _ -> false;
         aof.pass(1000);
@@ -252,7 +252,7 @@ final class AppendOnlyFileTest {
     @ValueSource(strings = {"DEBUG SET-ACTIVE-EXPIRE 1", "CONFIG SET maxmemory 1"})
     void keys_expire_and_are_evicted_no_faster_than_the_disk_takes_their_names(String cause) {
         AofNode aof = AofNode.alone(directory, "maxmemory-policy allkeys-lru");
-        aof.node.core.memoryUse().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
+        aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
         aof.ask("DEBUG SET-ACTIVE-EXPIRE 0");
         for (int i = 0; i < 20; i++) {
             aof.ask("SET " + i + "x".repeat(50_000) + " 1 PX 1");
@@ -261,7 +261,7 @@ final class AppendOnlyFileTest {
         aof.client.send(cause);
         aof.node.pass(100);
 
-        assertThat(aof.node.core.aofBuffer().bytes()).isBetween(1L, 200_000L);
+        assertThat(aof.node.core.writePath().aofBuffer().bytes()).isBetween(1L, 200_000L);
         for (int i = 0; i < 10; i++) {
             aof.pass(100);
         }
@@ -271,8 +271,8 @@ final class AppendOnlyFileTest {
     @Test
     void without_a_history_too_a_script_changes_no_more_than_the_next_start_has_the_heap_for() {
         AofNode aof = AofNode.alone(directory);
-        aof.node.core.propagation().closedWhile(() -> true);
-        aof.node.core.memoryUse().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
+        aof.node.core.writePath().propagation().closedWhile(() -> true);
+        aof.node.core.memoryLimits().use().bufferLimits(new BufferLimits(1 << 20, 1 << 20));
 
         assertThat(aof.ask("EVAL " + "redis.call('incr','n');".repeat(3000) + " 0"))
                 .startsWith("-OOM the changes of this script or transaction are too large");
@@ -301,7 +301,7 @@ final class AppendOnlyFileTest {
     void a_rewrite_that_waits_only_for_the_save_behind_flushall_has_started() {
         AofNode aof = AofNode.alone(directory);
         Snapshots snapshots =
-                new Snapshots(aof.node.core, aof.file.ports.snapshotScheduler(), aof.file.ports.loads(), aof);
+                new Snapshots(aof.node.core.env(), aof.node.core.diagnostics(), aof.node.core.dataset().state(), aof.node.core.writePath().aofBuffer(), aof.file.ports.snapshotScheduler(), aof.file.ports.loads(), aof);
         snapshots.allRemoved();
         snapshots.endOfIteration(0);
 

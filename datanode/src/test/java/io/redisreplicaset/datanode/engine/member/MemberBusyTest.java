@@ -389,7 +389,7 @@ final class MemberBusyTest {
     void a_busy_master_reports_its_current_offset_in_heartbeats() {
         node.promote(1);
         node.client().send("SET a 1");
-        long offset = node.engine.core.stream().offset();
+        long offset = node.engine.core.writePath().stream().offset();
         assertThat(node.responder().isNeeded()).isFalse();
 
         clock.advanceMillis(700);

@@ -44,7 +44,7 @@ final class MemberHistoryTest {
 
         assertThat(node.member.status().orElseThrow().offset())
                 .isGreaterThan(1000)
-                .isEqualTo(node.engine.core.stream().offset());
+                .isEqualTo(node.engine.core.writePath().stream().offset());
     }
 
     @Test

@@ -118,6 +118,6 @@ final class ReplicaSetMemberTest {
 
         assertThat(node.engine.history()).endsWith("SET a 1");
         assertThat(node.member.status().orElseThrow().offset())
-                .isEqualTo(node.engine.core.stream().offset());
+                .isEqualTo(node.engine.core.writePath().stream().offset());
     }
 }

@@ -35,19 +35,19 @@ final class ReplicaSnapshotsTest {
     Path directory = Path.of("");
 
     private final SnapshotFixture node = new SnapshotFixture();
-    private final ReplicationLineage lineage = new ReplicationLineage(node.core);
+    private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
     private final Map<Object, FakeOutput> outputs = new HashMap<>();
     private final ReplicaRegistry roster =
-            new ReplicaRegistry(node.core, connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
+            new ReplicaRegistry(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.writePath(), node.core.memoryLimits(), connection -> outputs.computeIfAbsent(connection, _ -> new FakeOutput()));
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
     private ReplicaSnapshots snapshots =
-            new ReplicaSnapshots(node.core, lineage, roster, disk.walks, RdbMetadataSource.NONE);
+            new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, roster, disk.walks, RdbMetadataSource.NONE);
     private int lastId;
 
     @BeforeEach
     void a_master_with_data() {
         disk = new SnapshotsOnDisk(node, directory);
-        snapshots = new ReplicaSnapshots(node.core, lineage, roster, disk.walks, RdbMetadataSource.NONE);
+        snapshots = new ReplicaSnapshots(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().functions(), lineage, roster, disk.walks, RdbMetadataSource.NONE);
         node.settings.set(Directives.REPL_DISKLESS_SYNC_DELAY_SECONDS, 0L);
         lineage.keep();
         for (int i = 0; i < 1000; i++) {
@@ -159,7 +159,7 @@ final class ReplicaSnapshotsTest {
         ReplicaPeer slow = replica(true);
         ((FakeOutput) slow.output()).isFull = true;
         turns(3);
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isFalse();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
         assertThat(disk.walks.isIdle()).isTrue();
         String wanted = node.digest();
         node.set(0, "key1", "changed");
@@ -178,7 +178,7 @@ final class ReplicaSnapshotsTest {
         node.walks.runSome(0);
         roster.drop(replica);
         assertThat(disk.walks.isIdle()).isTrue();
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isFalse();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
         turns(1);
         assertThat(disk.temporaries()).isEmpty();
         assertThat(node.logged).contains("Diskless rdb transfer, last replica dropped, killing fork child.");
@@ -188,7 +188,7 @@ final class ReplicaSnapshotsTest {
     void a_snapshot_that_ran_out_of_memory_lets_its_replicas_go() {
         ReplicaPeer replica = replica(true);
         snapshots.serve(node.clock.nanos());
-        node.core.keyspace().memory().prepare(1L << 40);
+        node.core.dataset().keyspace().memory().prepare(1L << 40);
         turns(2);
         assertThat(((FakeConnection) replica.client().connection()).isClosed).isTrue();
         assertThat(node.logged.toString()).contains("Full sync aborted: writes outpaced the snapshot");
@@ -210,12 +210,12 @@ final class ReplicaSnapshotsTest {
     }
 
     private void expiringField() {
-        HashValue hash = HashValue.create(node.core.keyspace().values());
+        HashValue hash = HashValue.create(node.core.dataset().keyspace().values());
         byte[] field = {'f'};
         hash.put(field, field);
         hash.expire(field, 0, 1, 4102444800000L);
-        node.core.keyspace().database(0).put(field, 0, 1, hash, StoredKey.NO_EXPIRY);
-        node.core.keyspace().endCommand();
+        node.core.dataset().keyspace().database(0).put(field, 0, 1, hash, StoredKey.NO_EXPIRY);
+        node.core.dataset().keyspace().endCommand();
     }
 
     @Test
@@ -247,7 +247,7 @@ final class ReplicaSnapshotsTest {
     @Test
     void whoever_wants_functions_without_keys_gets_them() {
         byte[] source = "#!lua name=a\nredis.register_function('f', redis.log)".getBytes(StandardCharsets.US_ASCII);
-        node.core.functions().load(source, false, false);
+        node.core.dataset().functions().load(source, false, false);
         for (boolean wantsFunctions : new boolean[] {false, true}) {
             ReplicaPeer replica = replica(true);
             replica.wantsNoKeys = true;
@@ -271,16 +271,16 @@ final class ReplicaSnapshotsTest {
     @Test
     void a_replica_that_takes_nothing_is_let_go_before_the_writes_of_one_turn_fill_the_buffers() {
         int bufferBytes = 8 << 20;
-        node.core.memoryUse().bufferLimits(new BufferLimits(bufferBytes, bufferBytes));
+        node.core.memoryLimits().use().bufferLimits(new BufferLimits(bufferBytes, bufferBytes));
         node.settings.set(Directives.REPL_BACKLOG_BYTES, 1L << 20);
-        node.core.stream().capacity(1 << 20);
+        node.core.writePath().stream().capacity(1 << 20);
         replica(true);
         turns(1);
 
         byte[] write = new byte[bufferBytes / 16];
         for (int i = 0; i < 32; i++) {
-            node.core.stream().append(write, 0, write.length);
-            assertThat(node.core.stream().allocatedBytes()).isLessThan(bufferBytes * 3L / 4);
+            node.core.writePath().stream().append(write, 0, write.length);
+            assertThat(node.core.writePath().stream().allocatedBytes()).isLessThan(bufferBytes * 3L / 4);
         }
 
         assertThat(roster.attached()).isEmpty();
@@ -293,7 +293,7 @@ final class ReplicaSnapshotsTest {
         snapshots.serve(node.clock.nanos());
         String wanted = node.digest();
         node.set(0, "key1", "changed");
-        node.core.stream().append(new byte[] {'x'}, 0, 1);
+        node.core.writePath().stream().append(new byte[] {'x'}, 0, 1);
 
         ReplicaPeer late = replica(true);
         turns(8);
@@ -325,7 +325,7 @@ final class ReplicaSnapshotsTest {
         disk.snapshots.allRemoved();
 
         assertThat(roster.attached()).isEmpty();
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isFalse();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
     }
 
     @Test
@@ -333,7 +333,7 @@ final class ReplicaSnapshotsTest {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         ((FakeOutput) replica(true).output()).isFull = true;
         snapshots.serve(node.clock.nanos());
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
 
         disk.snapshots.allRemoved();
         assertThat(disk.walks.isIdle()).isTrue();

@@ -301,7 +301,7 @@ final class ReplicationTest {
         first.closes();
         FakeUpstream second = node.upstreams.last();
         second.shakesHands();
-        String probe = "REPLCONF ACK 100 PROBE " + node.engine.core.runId();
+        String probe = "REPLCONF ACK 100 PROBE " + node.engine.core.diagnostics().identity().runId();
 
         second.says("+CONTINUE");
         assertThat(second.heard()).containsExactly(probe + ":1");

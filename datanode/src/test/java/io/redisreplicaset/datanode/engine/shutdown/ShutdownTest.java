@@ -109,7 +109,7 @@ final class ShutdownTest {
     }
 
     private Shutdown shutdown() {
-        return new Shutdown(node.core, node.loads, disk.snapshots, disk.disk, parties, exit, () -> false);
+        return new Shutdown(node.core.env(), node.core.dataset().state(), node.core.dataset().loadProgress(), node.core.writePath(), node.loads, disk.snapshots, disk.disk, parties, exit, () -> false);
     }
 
     @BeforeEach
@@ -227,7 +227,7 @@ final class ShutdownTest {
     void flushed_data_do_not_come_back_after_nosave(boolean hasSaveBegun) throws IOException {
         node.set(0, "a", "1");
         disk.snapshots.save();
-        node.core.dropData();
+        node.core.dataset().dropData();
         disk.snapshots.allRemoved();
         disk.turnsWhileTheDiskIsBusy(hasSaveBegun ? 1 : 0);
 
@@ -283,7 +283,7 @@ final class ShutdownTest {
         member.isMember = true;
         replicas.add(new ShutdownParticipants.Replica("10.0.0.2:6379", -5, 3, "online"));
         shutdown.shutdown(SaveOnExit.BY_SAVE_POINTS, false, false);
-        node.core.loading(true);
+        node.core.dataset().state().beginLoading();
         replicas.clear();
         turn();
 
@@ -293,7 +293,7 @@ final class ShutdownTest {
     @Test
     void a_node_that_is_loading_does_not_save_half_of_its_data() throws IOException {
         Files.writeString(disk.file(), "the old file");
-        node.core.loading(true);
+        node.core.dataset().state().beginLoading();
         shutdown.shutdown(SaveOnExit.ALWAYS, false, false);
         assertThat(done).endsWith("exit 0");
         assertThat(disk.file()).hasContent("the old file");

@@ -94,14 +94,14 @@ public final class RandomWrites {
         client.send(Arrays.stream(words)
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toArray(byte[][]::new));
-        long before = node.core.stream().offset();
+        long before = node.core.writePath().stream().offset();
         String reply = client.send("EXEC");
         if (reply.isEmpty()) {
             node.turn(); // scripts run at the end of an event-loop iteration
             reply = client.received();
         }
         assertThat(reply).as("the reply to %s", words[0]).startsWith("[");
-        if (node.core.stream().offset() > before && !reply.startsWith("[-")) {
+        if (node.core.writePath().stream().offset() > before && !reply.startsWith("[-")) {
             boolean hasSubcommand = words[0].equals("XGROUP") || words[0].equals("FUNCTION");
             effective.add((hasSubcommand ? words[0] + "|" + words[1] : words[0]).toLowerCase(Locale.ROOT));
         }

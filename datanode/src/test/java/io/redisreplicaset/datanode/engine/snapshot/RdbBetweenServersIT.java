@@ -123,13 +123,13 @@ final class RdbBetweenServersIT {
 
     private static void fill(SnapshotFixture node, RandomGenerator random) {
         for (int i = 0; i < RANDOM_KEYS; i++) {
-            var database = node.core.keyspace().database(random.nextInt(16));
+            var database = node.core.dataset().keyspace().database(random.nextInt(16));
             byte[] key = key(random, i);
             StoredKey stored = database.strings().set(key, value(random), StoredKey.NO_EXPIRY);
             if (random.nextInt(4) == 0) {
                 database.expireAt(stored, 4102444800000L + random.nextInt());
             }
-            node.core.keyspace().endCommand();
+            node.core.dataset().keyspace().endCommand();
         }
     }
 

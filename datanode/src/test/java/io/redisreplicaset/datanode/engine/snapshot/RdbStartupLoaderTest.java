@@ -50,14 +50,14 @@ final class RdbStartupLoaderTest {
         }
     };
     private SnapshotsOnDisk disk = new SnapshotsOnDisk(node, directory);
-    private RdbStartupLoader start = new RdbStartupLoader(node.core, node.loads, disk.disk, exit);
+    private RdbStartupLoader start = new RdbStartupLoader(node.core.env(), node.core.dataset(), node.loads, disk.disk, exit);
     private byte[] snapshot = new byte[0];
     private String digest = "";
 
     @BeforeEach
     void a_snapshot_of_another_node() {
         disk = new SnapshotsOnDisk(node, directory);
-        start = new RdbStartupLoader(node.core, node.loads, disk.disk, exit);
+        start = new RdbStartupLoader(node.core.env(), node.core.dataset(), node.loads, disk.disk, exit);
         SnapshotFixture before = new SnapshotFixture();
         for (int i = 0; i < 30_000; i++) {
             before.set(i % 16, "key" + i, "value" + i);
@@ -95,7 +95,7 @@ final class RdbStartupLoaderTest {
         assertThat(node.digest()).isEqualTo(digest);
         assertThat(loaded).hasSize(1);
         assertThat(loaded.getFirst().position()).contains(PLACE);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
         assertThat(disk.info()).contains("loading:0", "rdb_last_load_keys_loaded:30000");
         assertThat(node.logged)
                 .contains(
@@ -110,7 +110,7 @@ final class RdbStartupLoaderTest {
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, 64 * 1024L);
         start.begin(true, listener);
         turn();
-        assertThat(node.core.isLoading()).isTrue();
+        assertThat(node.core.dataset().state().isLoading()).isTrue();
         assertThat(loaded).isEmpty();
         assertThat(disk.info()).contains("loading:1", "loading_total_bytes:" + snapshot.length);
         assertThat(disk.infoValue("loading_loaded_bytes")).isBetween(64L * 1024, 128L * 1024);
@@ -187,7 +187,7 @@ final class RdbStartupLoaderTest {
     @Test
     void data_that_does_not_fit_is_tried_again_after_pauses_that_grow() throws IOException {
         Files.write(disk.file(), snapshot);
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         int obstacle = memory.allocate(memory.capacity() - (1 << 20));
         memory.endCommand();
         start.begin(true, listener);
@@ -198,8 +198,8 @@ final class RdbStartupLoaderTest {
             node.clock.advanceMillis(1000);
         }
         assertThat(heard).isEmpty();
-        assertThat(node.core.isLoading()).isTrue();
-        assertThat(node.core.keyspace().size()).isZero();
+        assertThat(node.core.dataset().state().isLoading()).isTrue();
+        assertThat(node.core.dataset().keyspace().size()).isZero();
         assertThat(node.logged.stream().filter(line -> line.startsWith("Can't load ")))
                 .hasSizeBetween(4, 5)
                 .first()
@@ -215,7 +215,7 @@ final class RdbStartupLoaderTest {
             turn();
         }
         assertThat(node.digest()).isEqualTo(digest);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
     }
 
     @Test

@@ -46,21 +46,21 @@ public final class SnapshotFixture {
         this.settings = settings;
         this.core = new EngineCore(
                 settings, clock, (level, line) -> logged.add(line), random, memory, UnpooledByteBufAllocator.DEFAULT);
-        this.loads = new SnapshotLoads(core);
+        this.loads = new SnapshotLoads(core.env(), core.dataset(), core.memoryLimits().use(), core.clientState());
     }
 
     public void set(int database, String key, String value) {
-        core.keyspace().database(database).strings().set(bytes(key), bytes(value), StoredKey.NO_EXPIRY);
-        core.keyspace().endCommand();
+        core.dataset().keyspace().database(database).strings().set(bytes(key), bytes(value), StoredKey.NO_EXPIRY);
+        core.dataset().keyspace().endCommand();
     }
 
     /// Applies one random change to the keyspace, as a client might.
     void change(RandomGenerator random) {
-        Database database = core.keyspace().database(random.nextInt(3));
+        Database database = core.dataset().keyspace().database(random.nextInt(3));
         byte[] key = bytes("key" + random.nextInt(4000));
         StoredKey found = database.find(key);
         switch (random.nextInt(200)) {
-            case 0 -> core.keyspace().swap(random.nextInt(3), random.nextInt(3));
+            case 0 -> core.dataset().keyspace().swap(random.nextInt(3), random.nextInt(3));
             case 1 -> clearSometimes(database, random);
             case 2 -> database.strings().set(key, new byte[130_000 + random.nextInt(130_000)], StoredKey.SAME_EXPIRY);
             default -> {
@@ -79,36 +79,36 @@ public final class SnapshotFixture {
                 }
             }
         }
-        core.keyspace().endCommand();
+        core.dataset().keyspace().endCommand();
     }
 
     private void clearSometimes(Database database, RandomGenerator random) {
         switch (random.nextInt(8)) {
-            case 0 -> core.keyspace().clear();
-            case 1 -> core.keyspace().clear(database);
+            case 0 -> core.dataset().keyspace().clear();
+            case 1 -> core.dataset().keyspace().clear(database);
             default -> {}
         }
     }
 
     String get(int database, String key) {
-        StoredKey found = core.keyspace().database(database).find(bytes(key));
+        StoredKey found = core.dataset().keyspace().database(database).find(bytes(key));
         return found == null ? "(none)" : new String(found.string().bytes(), StandardCharsets.ISO_8859_1);
     }
 
     public String digest() {
-        return DatasetDigest.ofAll(core.keyspace().reader());
+        return DatasetDigest.ofAll(core.dataset().keyspace().reader());
     }
 
     /// Returns an RDB snapshot of the current data.
     public byte[] snapshot(RdbMetadataSource facts) {
         Collected target = new Collected();
-        WalksInTurns.finish(walk(facts, core.keyspace().reader(), target));
+        WalksInTurns.finish(walk(facts, core.dataset().keyspace().reader(), target));
         return target.bytes();
     }
 
     /// Creates a snapshot job without starting it.
     SnapshotJob walk(RdbMetadataSource facts, KeyspaceReader keyspace, SnapshotTarget target) {
-        return new SnapshotJob(keyspace, SnapshotScheduler.writer(core, facts), target, walks, () -> {});
+        return new SnapshotJob(keyspace, SnapshotScheduler.writer(core.env().settings(), core.env().clock(), core.dataset(), facts), target, walks, () -> {});
     }
 
     /// Loads a snapshot into the keyspace, which must be empty.

@@ -30,7 +30,7 @@ final class SnapshotJobTest {
 
     private static SnapshotJob begin(SnapshotFixture node, Collected target) {
         KeyspaceReader instant =
-                new KeyspaceReader(node.core.keyspace().memory().beginSnapshot(BUDGET));
+                new KeyspaceReader(node.core.dataset().keyspace().memory().beginSnapshot(BUDGET));
         return node.walk(RdbMetadataSource.NONE, instant, target);
     }
 
@@ -39,7 +39,7 @@ final class SnapshotJobTest {
         for (int i = 0; i < 5000; i++) {
             node.set(i % 3, "key" + i, "value".repeat(i % 50) + i);
         }
-        Database database = node.core.keyspace().database(1);
+        Database database = node.core.dataset().keyspace().database(1);
         database.expireAt(entry(database, "key1"), 4102444800123L);
 
         SnapshotFixture other = new SnapshotFixture();
@@ -47,12 +47,12 @@ final class SnapshotJobTest {
 
         assertThat(load.state()).isEqualTo(SnapshotLoad.State.LOADED);
         assertThat(other.digest()).isEqualTo(node.digest());
-        assertThat(entry(other.core.keyspace().database(1), "key1").expireAtMillis())
+        assertThat(entry(other.core.dataset().keyspace().database(1), "key1").expireAtMillis())
                 .isEqualTo(4102444800123L);
     }
 
     private void hash(String key, int fields) {
-        HashValue hash = HashValue.create(node.core.keyspace().values());
+        HashValue hash = HashValue.create(node.core.dataset().keyspace().values());
         for (int i = 0; i < fields; i++) {
             byte[] field = SnapshotFixture.bytes("field" + i);
             hash.put(field, SnapshotFixture.bytes("value" + i));
@@ -60,13 +60,13 @@ final class SnapshotJobTest {
                 hash.expire(field, 0, field.length, 4102444800000L + i * 1000L);
             }
         }
-        node.core.keyspace().database(1).put(SnapshotFixture.bytes(key), 0, key.length(), hash, StoredKey.NO_EXPIRY);
-        node.core.keyspace().endCommand();
+        node.core.dataset().keyspace().database(1).put(SnapshotFixture.bytes(key), 0, key.length(), hash, StoredKey.NO_EXPIRY);
+        node.core.dataset().keyspace().endCommand();
     }
 
     private static Map<String, Long> times(SnapshotFixture node, String key) {
         Map<String, Long> times = new TreeMap<>();
-        ElementIterator fields = entry(node.core.keyspace().database(1), key).elements();
+        ElementIterator fields = entry(node.core.dataset().keyspace().database(1), key).elements();
         while (fields.next()) {
             times.put(new String(fields.element(), StandardCharsets.US_ASCII), fields.time());
         }
@@ -85,7 +85,7 @@ final class SnapshotJobTest {
         assertThat(other.digest()).isEqualTo(node.digest());
         assertThat(times(other, "small")).isEqualTo(times(node, "small")).containsEntry("field1", 4102444801000L);
         assertThat(times(other, "large")).isEqualTo(times(node, "large")).hasSize(5_000);
-        assertThat(other.core.keyspace().hasFieldTtls()).isTrue();
+        assertThat(other.core.dataset().keyspace().hasFieldTtls()).isTrue();
     }
 
     @Test
@@ -97,7 +97,7 @@ final class SnapshotJobTest {
         assertThat(new String(node.snapshot(RdbMetadataSource.NONE), 0, 9, StandardCharsets.US_ASCII))
                 .isEqualTo("REDIS0012");
 
-        Database database = node.core.keyspace().database(1);
+        Database database = node.core.dataset().keyspace().database(1);
         database.remove(entry(database, "small"));
 
         assertThat(new String(node.snapshot(RdbMetadataSource.NONE), 0, 9, StandardCharsets.US_ASCII))
@@ -144,7 +144,7 @@ final class SnapshotJobTest {
                 }
                 walk.step();
             }
-            busy.core.keyspace().memory().endSnapshot();
+            busy.core.dataset().keyspace().memory().endSnapshot();
 
             SnapshotFixture other = new SnapshotFixture();
             other.load(target.bytes(), false);
@@ -193,7 +193,7 @@ final class SnapshotJobTest {
         Collected target = new Collected();
         SnapshotJob walk = begin(node, target);
         WalksInTurns.write(walk, 1);
-        node.core.keyspace().memory().endSnapshot();
+        node.core.dataset().keyspace().memory().endSnapshot();
         WalksInTurns.finish(walk);
         assertThat(walk.end()).isEqualTo(new End.Aborted());
         assertThat(target.calls).containsExactly("begin", "discard");

@@ -48,7 +48,7 @@ final class SnapshotLoadTest {
         assertThat(load.state()).isEqualTo(State.LOADED);
         assertThat(load.keysLoaded()).isEqualTo(2);
         assertThat(load.keysExpired()).isEqualTo(1);
-        assertThat(node.core.keyspace().size()).isEqualTo(2);
+        assertThat(node.core.dataset().keyspace().size()).isEqualTo(2);
         assertThat(heard).containsExactly("began", "expired 0/old");
     }
 
@@ -62,13 +62,13 @@ final class SnapshotLoadTest {
     @Test
     void the_node_is_loading_only_while_it_loads_in_place() {
         SnapshotLoad load = begin(IN_PLACE);
-        assertThat(node.core.isLoading()).isTrue();
+        assertThat(node.core.dataset().state().isLoading()).isTrue();
         assertThat(node.loads.loading()).isSameAs(load);
         SnapshotFixture.loaded(load);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
         assertThat(node.loads.loading()).isNull();
         begin(ASIDE);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
     }
 
     @Test
@@ -122,14 +122,14 @@ final class SnapshotLoadTest {
         for (int i = 0; i < 20_000; i++) {
             node.set(i % 3, "old" + i, "value".repeat(10));
         }
-        long full = node.core.keyspace().memory().usedBytes();
-        node.core.keyspace().clear();
+        long full = node.core.dataset().keyspace().memory().usedBytes();
+        node.core.dataset().keyspace().clear();
         SnapshotLoad load = begin(IN_PLACE);
         while (load.keysLoaded() == 0) {
             load.runSlice();
         }
-        assertThat(node.core.keyspace().hasPendingLazyFree()).isFalse();
-        assertThat(node.core.keyspace().memory().usedBytes()).isLessThan(full / 10);
+        assertThat(node.core.dataset().keyspace().hasPendingLazyFree()).isFalse();
+        assertThat(node.core.dataset().keyspace().memory().usedBytes()).isLessThan(full / 10);
     }
 
     @Test
@@ -141,25 +141,25 @@ final class SnapshotLoadTest {
         node.settings.set(Directives.LOADING_EVENTS_INTERVAL_BYTES, large.length / 4L);
         SnapshotLoad load =
                 node.loads.load(new Mode(false, true, false, large.length), new GivenBlocks(large), listener);
-        assertThat(node.core.loadProgress().percent()).isZero();
+        assertThat(node.core.dataset().loadProgress().percent()).isZero();
         while (load.bytesLoaded() < large.length / 2) {
             load.runSlice();
         }
-        assertThat(node.core.loadProgress().percent()).isBetween(50, 99);
+        assertThat(node.core.dataset().loadProgress().percent()).isBetween(50, 99);
         SnapshotFixture.loaded(load);
-        assertThat(node.core.loadProgress().percent()).isEqualTo(100);
+        assertThat(node.core.dataset().loadProgress().percent()).isEqualTo(100);
     }
 
     @Test
     void a_long_value_comes_whole_and_leaves_nothing_behind_where_it_is_cut() {
         master.set(1, "long", "0123456789".repeat(100_000));
         snapshot = master.snapshot(RdbMetadataSource.NONE);
-        long empty = node.core.keyspace().memory().usedBytes();
+        long empty = node.core.dataset().keyspace().memory().usedBytes();
         assertThat(load(ASIDE, snapshot, snapshot.length / 2, 1000).state()).isEqualTo(State.FAILED);
-        while (node.core.keyspace().hasPendingLazyFree()) {
-            node.core.keyspace().lazyFreeStep();
+        while (node.core.dataset().keyspace().hasPendingLazyFree()) {
+            node.core.dataset().keyspace().lazyFreeStep();
         }
-        assertThat(node.core.keyspace().memory().usedBytes()).isEqualTo(empty);
+        assertThat(node.core.dataset().keyspace().memory().usedBytes()).isEqualTo(empty);
 
         load(new Mode(false, false, false, Mode.UNKNOWN_SIZE), snapshot, snapshot.length, 1000);
         assertThat(node.digest()).isEqualTo(master.digest());
@@ -180,7 +180,7 @@ final class SnapshotLoadTest {
         SnapshotLoad load = load(new Mode(false, true, true, Mode.UNKNOWN_SIZE), snapshot);
         assertThat(load.state()).isEqualTo(State.LOADED);
         assertThat(node.get(0, "a")).isEqualTo("1");
-        assertThat(node.core.keyspace().database(0).expiringSize()).isZero();
+        assertThat(node.core.dataset().keyspace().database(0).expiringSize()).isZero();
     }
 
     @Test
@@ -206,13 +206,13 @@ final class SnapshotLoadTest {
             master.set(i % 2 * 4, "over" + i, "x");
             expire(master, i % 2 * 4, "over" + i, master.clock.unixMillis() - 1);
         }
-        long before = node.core.keyspace().memory().usedBytes();
+        long before = node.core.dataset().keyspace().memory().usedBytes();
 
         assertThat(load(IN_PLACE, master.snapshot(RdbMetadataSource.NONE)).keysLoaded())
                 .isEqualTo(2);
 
         // In a hash table sized for 10,000 keys, RANDOMKEY and eviction would need many samples to find the one key.
-        assertThat(node.core.keyspace().memory().usedBytes() - before).isLessThan(2_000);
+        assertThat(node.core.dataset().keyspace().memory().usedBytes() - before).isLessThan(2_000);
         assertThat(node.get(4, "b")).isEqualTo("3");
     }
 
@@ -221,7 +221,7 @@ final class SnapshotLoadTest {
         SnapshotLoad load = begin(IN_PLACE);
         load.cancel();
         assertThat(load.state()).isEqualTo(State.FAILED);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
     }
 
     private SnapshotLoad begin(Mode mode) {
@@ -237,7 +237,7 @@ final class SnapshotLoadTest {
     }
 
     private static void expire(SnapshotFixture node, int database, String key, long unixMillis) {
-        var data = node.core.keyspace().database(database);
+        var data = node.core.dataset().keyspace().database(database);
         data.expireAt(Objects.requireNonNull(data.find(SnapshotFixture.bytes(key))), unixMillis);
     }
 

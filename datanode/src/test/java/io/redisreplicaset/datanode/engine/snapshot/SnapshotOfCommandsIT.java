@@ -76,7 +76,7 @@ final class SnapshotOfCommandsIT {
                 memory, "rdbcompression no", "list-max-listpack-size 16", "stream-node-max-entries 4");
         RandomWrites writes = new RandomWrites(node, new Random(SEED));
         for (int snapshot = 0; snapshot < snapshots; snapshot++) {
-            byte[] wanted = walk(node, node.core.keyspace().reader()).get();
+            byte[] wanted = walk(node, node.core.dataset().keyspace().reader()).get();
             if (snapshot % LOADED_EVERY == 0) {
                 assertThat(digestOf(wanted))
                         .as("seed %d, snapshot %d", SEED, snapshot)
@@ -94,7 +94,7 @@ final class SnapshotOfCommandsIT {
                     .as("first byte that differs, seed %d, snapshot %d", SEED, snapshot)
                     .isEqualTo(-1);
             memory.endSnapshot();
-            node.core.keyspace().beginCompaction(false);
+            node.core.dataset().keyspace().beginCompaction(false);
             node.turn();
         }
         return writes;
@@ -113,7 +113,7 @@ final class SnapshotOfCommandsIT {
         SnapshotFixture.Collected target = new SnapshotFixture.Collected();
         SnapshotJob walk = new SnapshotJob(
                 keyspace,
-                SnapshotScheduler.writer(node.core, RdbMetadataSource.NONE),
+                SnapshotScheduler.writer(node.core.env().settings(), node.core.env().clock(), node.core.dataset(), RdbMetadataSource.NONE),
                 target,
                 new WalksInTurns(_ -> {}),
                 () -> {});

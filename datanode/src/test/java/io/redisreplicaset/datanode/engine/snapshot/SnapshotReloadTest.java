@@ -25,7 +25,7 @@ final class SnapshotReloadTest {
     private SnapshotReload reload = reload();
 
     private SnapshotReload reload() {
-        return new SnapshotReload(node.core, node.loads, disk.snapshots, disk.disk, () -> false);
+        return new SnapshotReload(node.core.env(), node.core.writePath().propagation(), node.loads, disk.snapshots, disk.disk, () -> false);
     }
 
     @BeforeEach
@@ -46,21 +46,21 @@ final class SnapshotReloadTest {
 
     @Test
     void what_a_transaction_has_changed_so_far_is_in_the_history_before_it_is_in_the_snapshot() {
-        node.core.stream().enableBacklog();
-        node.core.propagation().gather(0, SnapshotFixture.bytes("INCR"), SnapshotFixture.bytes("a"));
+        node.core.writePath().stream().enableBacklog();
+        node.core.writePath().propagation().gather(0, SnapshotFixture.bytes("INCR"), SnapshotFixture.bytes("a"));
 
         reload.reload(true, true, false);
 
-        assertThat(node.core.stream().offset()).isPositive();
+        assertThat(node.core.writePath().stream().offset()).isPositive();
     }
 
     private void load(String library, String function) {
         String source = "#!lua name=" + library + "\nredis.register_function('" + function + "', function() end)";
-        node.core.functions().load(SnapshotFixture.bytes(source), true, false);
+        node.core.dataset().functions().load(SnapshotFixture.bytes(source), true, false);
     }
 
     private String functions() {
-        return node.core.functions().libraries().all().stream()
+        return node.core.dataset().functions().libraries().all().stream()
                 .flatMap(library -> library.functions().stream())
                 .map(LibraryFunction::name)
                 .collect(Collectors.joining(" "));
@@ -97,17 +97,17 @@ final class SnapshotReloadTest {
 
     @Test
     void replicas_hear_of_keys_that_are_left_out_since_their_time_is_over() {
-        node.core.stream().enableBacklog();
-        Database database = node.core.keyspace().database(0);
+        node.core.writePath().stream().enableBacklog();
+        Database database = node.core.dataset().keyspace().database(0);
         database.expireAt(Objects.requireNonNull(database.find(new byte[] {'a'})), 1);
-        node.core.keyspace().endCommand();
+        node.core.dataset().keyspace().endCommand();
 
         reload.reload(true, true, false);
 
         assertThat(database.find(new byte[] {'a'})).isNull();
-        long before = node.core.stream().offset();
-        assertThat(node.core.propagation().commit(false)).isTrue();
-        assertThat(node.core.stream().offset())
+        long before = node.core.writePath().stream().offset();
+        assertThat(node.core.writePath().propagation().commit(false)).isTrue();
+        assertThat(node.core.writePath().stream().offset())
                 .isEqualTo(before + "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*2\r\n$3\r\nDEL\r\n$1\r\na\r\n".length());
     }
 
@@ -123,7 +123,7 @@ final class SnapshotReloadTest {
                 .hasMessageContaining("Error trying to load the RDB dump")
                 .hasMessageContaining("the checksum of 8 bytes");
         assertThat(node.digest()).isEqualTo(before);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
     }
 
     @Test
@@ -131,7 +131,7 @@ final class SnapshotReloadTest {
         assertThatThrownBy(() -> reload.reload(false, true, false))
                 .isInstanceOf(ErrorReply.class)
                 .hasMessageContaining("can't open " + disk.file() + ": No such file or directory");
-        assertThat(node.core.keyspace().size()).isEqualTo(2);
+        assertThat(node.core.dataset().keyspace().size()).isEqualTo(2);
         assertThat(node.loads.loading()).isNull();
     }
 

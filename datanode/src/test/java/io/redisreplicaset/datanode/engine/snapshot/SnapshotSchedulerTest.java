@@ -84,9 +84,9 @@ final class SnapshotSchedulerTest {
     @Test
     void the_memory_is_let_go_as_soon_as_all_keys_are_read() {
         begin();
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isTrue();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isTrue();
         disk.turns(1);
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isFalse();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
     }
 
     @Test
@@ -97,7 +97,7 @@ final class SnapshotSchedulerTest {
         assertThat(disk.walks.isIdle()).isFalse();
         disk.walks.leave(two);
         assertThat(disk.walks.isIdle()).isTrue();
-        assertThat(node.core.keyspace().memory().hasSnapshot()).isFalse();
+        assertThat(node.core.dataset().keyspace().memory().hasSnapshot()).isFalse();
         disk.turns(1);
         assertThat(disk.temporaries()).isEmpty();
         assertThat(heard).containsExactly("one joins", "two joins");
@@ -124,7 +124,7 @@ final class SnapshotSchedulerTest {
     @Test
     void without_memory_it_ends_and_none_begins_by_itself_for_a_while() {
         begin();
-        node.core.keyspace().memory().prepare(1L << 40);
+        node.core.dataset().keyspace().memory().prepare(1L << 40);
         disk.turns(1);
         assertThat(heard).contains("one has none: out of copy-on-write memory", "two has none: out of copy-on-write memory");
         assertThat(disk.walks.isIdle()).isTrue();
@@ -137,7 +137,7 @@ final class SnapshotSchedulerTest {
     @CsvSource({"5, true", "3, false"})
     void the_reader_gives_way_to_clients_until_a_quarter_of_the_budget_is_spent(int part, boolean givesWay) {
         long budget = 30_000_000;
-        SnapshotScheduler walks = new SnapshotScheduler(node.core, disk.disk, node.walks, task -> {}, () -> budget);
+        SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.walks, task -> {}, () -> budget);
         walks.register(one);
         node.set(0, "large", "x".repeat((int) (budget / part)));
         walks.begin(RdbMetadataSource.NONE);
@@ -152,12 +152,12 @@ final class SnapshotSchedulerTest {
     @Test
     void as_the_budget_fills_turns_that_write_are_drawn_out() {
         long budget = 300_000;
-        SnapshotScheduler walks = new SnapshotScheduler(node.core, disk.disk, node.walks, task -> {}, () -> budget);
+        SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk.disk, node.walks, task -> {}, () -> budget);
         walks.register(one);
         walks.begin(RdbMetadataSource.NONE);
         List<Long> helds = new ArrayList<>();
-        for (int i = 0; i < 300 && node.core.keyspace().memory().hasSnapshot(); i++) {
-            long held = node.core.keyspace().memory().heldBySnapshot();
+        for (int i = 0; i < 300 && node.core.dataset().keyspace().memory().hasSnapshot(); i++) {
+            long held = node.core.dataset().keyspace().memory().heldBySnapshot();
             node.walks.longestPauseNanos = 0;
             walks.endOfIteration(node.clock.nanos());
             if (held <= budget / 2) {
@@ -172,7 +172,7 @@ final class SnapshotSchedulerTest {
             helds.add(held);
             node.set(0, "key" + i, "changed");
         }
-        assertThat(node.core.keyspace().memory().ranOutOfBudget()).isTrue();
+        assertThat(node.core.dataset().keyspace().memory().ranOutOfBudget()).isTrue();
         assertThat(walks.progress().heldBytes()).isEqualTo(budget);
     }
 

@@ -32,8 +32,8 @@ final class SnapshotThreadIT {
             SnapshotFixture node = new SnapshotFixture(random, new Settings(), memory);
             node.settings.set(Directives.DIR, directory.toString());
             SnapshotDisk disk = SnapshotDisk.withThread(tasks::add);
-            SnapshotScheduler walks = new SnapshotScheduler(node.core, disk, new SnapshotThreads(), tasks::add);
-            Snapshots snapshots = new Snapshots(node.core, walks, node.loads, RdbMetadataSource.NONE);
+            SnapshotScheduler walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, new SnapshotThreads(), tasks::add);
+            Snapshots snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), walks, node.loads, RdbMetadataSource.NONE);
             for (int snapshot = 0; snapshot < SNAPSHOTS; snapshot++) {
                 String wanted = node.digest();
                 snapshots.saveInBackground(false, false);
@@ -51,7 +51,7 @@ final class SnapshotThreadIT {
                 assertThat(other.digest())
                         .as("seed %d, snapshot %d", seed, snapshot)
                         .isEqualTo(wanted);
-                other.core.keyspace().memory().close();
+                other.core.dataset().keyspace().memory().close();
             }
         }
     }

@@ -28,8 +28,8 @@ public final class SnapshotsOnDisk {
         this.node = node;
         this.directory = directory;
         node.settings.set(Directives.DIR, directory.toString());
-        this.walks = new SnapshotScheduler(node.core, disk, node.walks, ownerTasks::add);
-        this.snapshots = new Snapshots(node.core, walks, node.loads, RdbMetadataSource.NONE);
+        this.walks = new SnapshotScheduler(node.core.env(), node.core.diagnostics().stats(), node.core.dataset(), node.core.memoryLimits(), disk, node.walks, ownerTasks::add);
+        this.snapshots = new Snapshots(node.core.env(), node.core.diagnostics(), node.core.dataset().state(), node.core.writePath().aofBuffer(), walks, node.loads, RdbMetadataSource.NONE);
     }
 
     public Path file() {

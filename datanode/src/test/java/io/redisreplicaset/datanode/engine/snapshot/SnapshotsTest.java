@@ -35,7 +35,7 @@ final class SnapshotsTest {
 
     private void write(String key, String value) {
         node.set(0, key, value);
-        node.core.stats().dirty++;
+        node.core.diagnostics().stats().dirty++;
     }
 
     @Test
@@ -109,14 +109,14 @@ final class SnapshotsTest {
     void no_save_begins_by_itself_while_the_disk_outranks_memory() {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(1, 1)));
         disk.snapshots.saveInBackground(true, true);
-        node.core.diskOutranksMemory(true);
+        node.core.dataset().state().standaloneDataDiscarded();
         node.clock.advanceMillis(2000);
 
         disk.tick();
         disk.turns(5);
         assertThat(disk.file()).doesNotExist();
 
-        node.core.diskOutranksMemory(false);
+        node.core.dataset().state().allowOverwritingFiles();
         disk.turns(5);
         assertThat(disk.file()).exists();
     }
@@ -187,7 +187,7 @@ final class SnapshotsTest {
         disk.snapshots.saveInBackground(false, false);
         node.walks.runSome(0);
         assertThat(disk.temporaries()).hasSize(1);
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
         disk.turns(2);
         assertThat(disk.info())
@@ -204,7 +204,7 @@ final class SnapshotsTest {
     void flushing_all_data_is_saved_at_once_where_there_are_save_points() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         disk.snapshots.saveNow();
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
         disk.turns(5);
         assertThat(disk.loaded()).isEqualTo("0".repeat(40));
@@ -227,9 +227,9 @@ final class SnapshotsTest {
         };
         disk.walks.beginFor(
                 other,
-                SnapshotScheduler.writer(node.core, RdbMetadataSource.NONE),
+                SnapshotScheduler.writer(node.core.env().settings(), node.core.env().clock(), node.core.dataset(), RdbMetadataSource.NONE),
                 disk.disk.share(directory.toString()));
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
 
         disk.snapshots.allRemoved();
         disk.snapshots.awaitFlushSave();
@@ -241,10 +241,10 @@ final class SnapshotsTest {
     @Test
     void the_count_of_changes_begins_anew_with_a_flush_and_not_some_time_after_it() {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
         disk.snapshots.endOfIteration(node.clock.nanos());
-        node.core.stats().dirty++;
+        node.core.diagnostics().stats().dirty++;
 
         assertThat(disk.info()).contains("rdb_changes_since_last_save:1", "rdb_bgsave_in_progress:1");
         disk.turns(5);
@@ -254,7 +254,7 @@ final class SnapshotsTest {
     @Test
     void whoever_saves_behind_a_flush_is_not_refused_for_the_save_that_nobody_asked_for() throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
         disk.snapshots.allRemoved();
         disk.snapshots.endOfIteration(node.clock.nanos());
         assertThat(disk.info()).contains("rdb_bgsave_in_progress:1");
@@ -269,7 +269,7 @@ final class SnapshotsTest {
     @CsvSource({"1, true", "2, true", "1, false"})
     void bgsave_behind_a_flush_starts_and_holds_its_own_instant(int flushes, boolean isInLaterTurn) throws IOException {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
-        node.core.keyspace().clear();
+        node.core.dataset().keyspace().clear();
         for (int i = 0; i < flushes; i++) {
             disk.snapshots.allRemoved();
         }
@@ -307,7 +307,7 @@ final class SnapshotsTest {
         node.settings.set(Directives.SAVE, List.of(new SavePoint(3600, 1)));
         disk.snapshots.saveInBackground(false, false);
         String digest = node.digest();
-        node.core.keyspace().memory().prepare(1L << 40);
+        node.core.dataset().keyspace().memory().prepare(1L << 40);
         disk.turns(2);
         assertThat(disk.info())
                 .contains("rdb_bgsave_in_progress:0", "rdb_last_bgsave_status:ok", "rdb_changes_since_last_save:2");

@@ -61,8 +61,8 @@ final class UpstreamLoadsTest {
                 hasGivenUp = true;
             }
         };
-        ReplicationLineage lineage = new ReplicationLineage(node.core);
-        return new UpstreamLoads(node.core, lineage, () -> {}, membership, node.loads, on.disk)
+        ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
+        return new UpstreamLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), lineage, () -> {}, membership, node.loads, on.disk)
                 .begin(new SnapshotFraming.UntilMark("m".repeat(40)), ID, 100);
     }
 
@@ -82,7 +82,7 @@ final class UpstreamLoadsTest {
         writer.begin();
         writer.aux("used-mem", Long.toString(memoryBytes));
         writer.aux(HistoryMarker.SNAPSHOT_FIELD, "set 1 a 1 1");
-        DatabaseReader database = master.core.keyspace().reader().database(0);
+        DatabaseReader database = master.core.dataset().keyspace().reader().database(0);
         for (StoredKey key = database.next(); key != null; key = database.next()) {
             writer.database(0, database.size(), 0);
             writer.entry(key);
@@ -92,7 +92,7 @@ final class UpstreamLoadsTest {
     }
 
     private boolean hasOldData() {
-        return node.core.keyspace().database(0).find("old".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
+        return node.core.dataset().keyspace().database(0).find("old".getBytes(java.nio.charset.StandardCharsets.US_ASCII))
                 != null;
     }
 
@@ -113,7 +113,7 @@ final class UpstreamLoadsTest {
             load.runSlice();
         }
         assertThat(hasOldData()).isTrue();
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
 
         load.take(copy, copy.length - 1, 1);
 
@@ -152,7 +152,7 @@ final class UpstreamLoadsTest {
     @Test
     void who_still_reads_the_old_data_does_not_keep_its_memory() {
         othersCountOnData = false;
-        Memory memory = node.core.keyspace().memory();
+        Memory memory = node.core.dataset().keyspace().memory();
         SnapshotView view = memory.beginSnapshot(Long.MAX_VALUE);
         byte[] copy = copy(100_000_000);
         load.take(copy, 0, copy.length);
@@ -160,7 +160,7 @@ final class UpstreamLoadsTest {
         assertThatThrownBy(() -> view.getInt(Memory.ROOTS)).isInstanceOf(SnapshotEndedException.class);
 
         assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
-        assertThat(node.core.keyspace().hasPendingLazyFree()).isFalse();
+        assertThat(node.core.dataset().keyspace().hasPendingLazyFree()).isFalse();
     }
 
     @Test
@@ -195,7 +195,7 @@ final class UpstreamLoadsTest {
         byte[] copy = copy(1);
         load.take(copy, 0, copy.length);
         assertThat(toTheEnd()).isEqualTo(Progress.IN_PLACE);
-        assertThat(node.core.isLoading()).isFalse();
+        assertThat(node.core.dataset().state().isLoading()).isFalse();
     }
 
     @Test
@@ -236,7 +236,7 @@ final class UpstreamLoadsTest {
         load.arrived();
         disk.turns(1);
         load.runSlice();
-        assertThat(node.core.isLoading()).isTrue();
+        assertThat(node.core.dataset().state().isLoading()).isTrue();
     }
 
     @Test
@@ -244,11 +244,11 @@ final class UpstreamLoadsTest {
         beginToLoadFromFile();
 
         do {
-            assertThat(node.core.loadProgress().isBrief()).isTrue();
+            assertThat(node.core.dataset().loadProgress().isBrief()).isTrue();
             disk.turns(1);
         } while (load.runSlice() == Progress.BUSY);
 
-        assertThat(node.core.loadProgress().isBrief()).isFalse();
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
         assertThat(node.digest()).isEqualTo(master.digest());
     }
 
@@ -259,7 +259,7 @@ final class UpstreamLoadsTest {
         node.clock.advanceNanos(2_000_000_000L);
 
         assertThat(load.runSlice()).isEqualTo(Progress.BUSY);
-        assertThat(node.core.loadProgress().isBrief()).isFalse();
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
     }
 
     @Test
@@ -268,7 +268,7 @@ final class UpstreamLoadsTest {
 
         load.cancel();
 
-        assertThat(node.core.loadProgress().isBrief()).isFalse();
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
     }
 
     @Test
@@ -277,7 +277,7 @@ final class UpstreamLoadsTest {
 
         beginToLoadFromFile();
 
-        assertThat(node.core.loadProgress().isBrief()).isFalse();
+        assertThat(node.core.dataset().loadProgress().isBrief()).isFalse();
     }
 
     @Test

@@ -45,7 +45,7 @@ final class UpstreamStreamTest {
         }
     };
 
-    private final ReplicationLineage lineage = new ReplicationLineage(node.core);
+    private final ReplicationLineage lineage = new ReplicationLineage(node.core.env(), node.core.writePath().stream(), node.core.writePath().propagation());
     private UpstreamStream stream = stream();
 
     private UpstreamStream stream() {
@@ -53,9 +53,9 @@ final class UpstreamStreamTest {
         Client upstream = new Client(99, new FakeConnection("10.9.9.9:6379"), node.clock.unixMillis());
         upstream.kind(Client.Kind.UPSTREAM);
         SnapshotDisk disk = new SnapshotDisk(new DiskInTurns(), Runnable::run, 1);
-        var loads = new UpstreamLoads(node.core, lineage, () -> {}, membership, new SnapshotLoads(node.core), disk);
-        ReplicationSink intake = new ReplicaSink(node.core, lineage, membership, loads, () -> {});
-        return new UpstreamStream(node.core, node.engine, upstream, intake, membership);
+        var loads = new UpstreamLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), lineage, () -> {}, membership, new SnapshotLoads(node.core.env(), node.core.dataset(), node.core.memoryLimits().use(), node.core.clientState()), disk);
+        ReplicationSink intake = new ReplicaSink(node.core.writePath().stream(), node.core.writePath().aofBuffer(), lineage, membership, loads, () -> {});
+        return new UpstreamStream(node.core.env(), node.core.diagnostics().stats(), node.core.dataset().keyspace(), node.core.memoryLimits().pressure(), node.engine, upstream, intake, membership);
     }
 
     private void take(String... lines) {
@@ -79,7 +79,7 @@ final class UpstreamStreamTest {
                         "could not apply 'incrbyfloat' of its master: value is not a valid float",
                         ApplyError.Kind.REFUSED));
         assertThat(node.history()).containsExactly("SET key 1");
-        assertThat(applied).containsExactly(node.core.stream().offset());
+        assertThat(applied).containsExactly(node.core.writePath().stream().offset());
         assertThat(node.stored(0)).isEqualTo(1);
     }
 
@@ -110,7 +110,7 @@ final class UpstreamStreamTest {
 
         assertThat(stream.applyError()).isNull();
         assertThat(node.history()).containsExactly("SPUBLISH channel", "SET key 1");
-        assertThat(node.core.stats().unexpectedErrorReplies).isEqualTo(1);
+        assertThat(node.core.diagnostics().stats().unexpectedErrorReplies).isEqualTo(1);
     }
 
     @Test
@@ -131,7 +131,7 @@ final class UpstreamStreamTest {
 
         assertThat(stream.applyError()).isNull();
         assertThat(node.history()).containsExactly("HNEXT hash field value", "SET key 1");
-        assertThat(node.core.stats().unexpectedErrorReplies).isEqualTo(1);
+        assertThat(node.core.diagnostics().stats().unexpectedErrorReplies).isEqualTo(1);
         assertThat(node.logged).anyMatch(line -> line.startsWith("== CRITICAL == This replica is sending an error"));
     }
 
