@@ -81,8 +81,8 @@ public final class WatchTable implements WatchedKeys.Registry {
         notifyWatchers(database, key, offset, length);
     }
 
-    /// Called after a command that changed anything. Strict watches treat all its key arguments as modified,
-    /// whatever it signaled. Scripts are skipped because their commands are handled individually.
+    /// Called after a command that changed anything. Marks all its keys as modified for any MIGRATE that watches
+/// them, even for changes that WATCH ignores. Skips scripts, whose commands are reported one by one.
     public void afterWrite(CommandSpec spec, Request request, Database database) {
         if (strictWatches == 0  || spec.has(CommandFlag.RUNS_SCRIPT)) {
             return;

@@ -83,9 +83,9 @@ public final class Engine {
                 && !pause.isPaused(env.clock().unixMillis());
 
         core.dataset().runtimeState().streamIsHeldWhile(deletionsSuspended);
-        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState); Expiry expiry = new Expiry(env, diagnostics.stats(), dataset.keyspace(), writePath, memoryLimits.use(), clientState.events(), deletions, deletionsSuspended, sweepsAsReplica);
+        ServerDeletions deletions = new ServerDeletions(env.settings(), writePath, memoryLimits.use(), clientState); Expiry expiry = new Expiry(env, diagnostics.stats(), core.dataset().keyspace(), writePath, memoryLimits.use(), clientState.events(), deletions, deletionsSuspended, sweepsAsReplica);
         this.sweeps = new ActiveExpireCycle(env.clock(), diagnostics.stats(), diagnostics.latency(), expiry);
-        this.eviction = new Eviction(env, diagnostics, dataset, writePath, memoryLimits, deletions, deletionsSuspended, ports, pause);
+        this.eviction = new Eviction(env, diagnostics, core.dataset(), writePath, memoryLimits, deletions, deletionsSuspended, ports, pause);
         this.clientEviction = new ClientEviction(env, diagnostics.stats(), memoryLimits.use(), clientState.clients(), this::remove);
         memoryLimits.pressure()
                 .connect(

@@ -312,7 +312,7 @@ final class Expiry implements KeyLookup, InfoSource {
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("stats")) {
             lines.add(
                     "slave_expires_tracked_keys",

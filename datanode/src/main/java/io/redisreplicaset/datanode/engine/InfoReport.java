@@ -72,29 +72,7 @@ public final class InfoReport {
     private final List<InfoSource> sources;
     private final InstantaneousMetrics rates;
 
-    /// The lines of one section.
-    public static final class Lines {
-        private final StringBuilder text;
 
-        public Lines(StringBuilder text) {
-            this.text = text;
-        }
-
-        /// Replaces line breaks with spaces, so that a client-supplied value cannot inject fields that Sentinels act
-        /// on.
-        public Lines add(String name, String value) {
-            text.append(name).append(':').append(Ascii.oneLine(value)).append("\r\n");
-            return this;
-        }
-
-        public Lines add(String name, long value) {
-            return add(name, Long.toString(value));
-        }
-
-        public Lines add(String name, boolean value) {
-            return add(name, value ? 1 : 0);
-        }
-    }
 
     InfoReport(Environment env, Diagnostics diagnostics, Keyspace keyspace, WritePath writePath, MemoryUse memoryUse, ClientState clientState, CommandTable commands, List<InfoSource> sources) {
         this.env = env; this.diagnostics = diagnostics; this.keyspace = keyspace; this.writePath = writePath; this.memoryUse = memoryUse; this.clientState = clientState;
@@ -115,7 +93,7 @@ public final class InfoReport {
                 text.append("\r\n");
             }
             text.append("# ").append(title(section)).append("\r\n");
-            Lines lines = new Lines(text);
+            InfoLines lines = new InfoLines(text);
             switch (section) {
                 case "server" -> server(lines);
                 case "clients" -> clients(lines);
@@ -160,7 +138,7 @@ public final class InfoReport {
         return section.equals("cpu") ? "CPU" : section.substring(0, 1).toUpperCase(Locale.ROOT) + section.substring(1);
     }
 
-    private void server(Lines lines) {
+    private void server(InfoLines lines) {
         long uptime = (env.clock().unixMillis() - diagnostics.identity().startedMillis()) / 1000;
         lines.add("redis_version", ServerVersion.REDIS_COMPATIBLE)
                 .add("redis_git_sha1", "00000000")
@@ -188,7 +166,7 @@ public final class InfoReport {
                 .add("io_threads_active", hasIoThreads() ? 1 : 0);
     }
 
-    private void clients(Lines lines) {
+    private void clients(InfoLines lines) {
         long replicas = clientState.clients().all().stream().filter(Client::isReplica).count();
         long parked = clientState.clients().all().stream().filter(Client::isBlocked).count();
         lines.add("connected_clients", clientState.clients().size() - replicas)
@@ -221,7 +199,7 @@ public final class InfoReport {
         };
     }
 
-    private void stats(Lines lines) {
+    private void stats(InfoLines lines) {
         NodeStats stats = diagnostics.stats();
         long now = env.clock().nanos();
         lines.add("total_connections_received", stats.connectionsReceived)
@@ -270,7 +248,7 @@ public final class InfoReport {
         ALWAYS_ZERO.forEach(name -> lines.add(name, 0));
     }
 
-    private static void processor(Lines lines) {
+    private static void processor(InfoLines lines) {
         CpuTime time = CpuTime.now();
         lines.add("used_cpu_sys", seconds(time.system()))
                 .add("used_cpu_user", seconds(time.user()))
@@ -293,7 +271,7 @@ public final class InfoReport {
         }
     }
 
-    private static void commandLine(Lines lines, CommandSpec spec) {
+    private static void commandLine(InfoLines lines, CommandSpec spec) {
         CommandStats stats = spec.stats();
         if (stats.calls() == 0 && stats.rejectedCalls() == 0) {
             return;
@@ -306,13 +284,13 @@ public final class InfoReport {
                         + ",failed_calls=" + stats.failedCalls());
     }
 
-    private void latencyStats(Lines lines) {
+    private void latencyStats(InfoLines lines) {
         if (env.settings().isOn(Directives.LATENCY_TRACKING)) {
             forEachCommand(spec -> latencyLine(lines, spec));
         }
     }
 
-    private void latencyLine(Lines lines, CommandSpec spec) {
+    private void latencyLine(InfoLines lines, CommandSpec spec) {
         LatencyHistogram latencies = spec.stats().latencies();
         if (latencies != null) {
             String percentiles = env.settings().get(Directives.LATENCY_PERCENTILES).stream()
@@ -323,7 +301,7 @@ public final class InfoReport {
         }
     }
 
-    private void keyspace(Lines lines) {
+    private void keyspace(InfoLines lines) {
         for (Database database : keyspace.databases()) {
             if (database.size() > 0) {
                 lines.add(

@@ -5,5 +5,5 @@ public interface InfoSource {
     /// Adds this source's `name:value` lines, if any, to an INFO section.
     ///
     /// @param section lower-case name, for example `replication`
-    void describe(String section, InfoReport.Lines lines);
+    void describe(String section, InfoLines lines);
 }

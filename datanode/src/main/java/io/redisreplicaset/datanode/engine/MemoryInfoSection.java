@@ -3,7 +3,7 @@ import io.redisreplicaset.datanode.config.Settings;
 
 import io.redisreplicaset.datanode.command.MemoryUsage;
 import io.redisreplicaset.datanode.config.Directives;
-import io.redisreplicaset.datanode.engine.InfoReport.Lines;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.keyspace.Keyspace;
 import java.util.Locale;
 
@@ -14,7 +14,7 @@ final class MemoryInfoSection {
 
     private MemoryInfoSection() {}
 
-    static void add(Lines lines, Settings settings, Keyspace keyspace, AofBuffer aofBuffer, MemoryUse memoryUse) {
+    static void add(InfoLines lines, Settings settings, Keyspace keyspace, AofBuffer aofBuffer, MemoryUse memoryUse) {
         MemoryUsage facts = memoryUse.usage(keyspace, aofBuffer);
         BufferLimits buffers = memoryUse.bufferLimits();
         MemoryBudget budget = memoryUse.budget();
@@ -67,7 +67,7 @@ final class MemoryInfoSection {
                 .add("lazyfreed_objects", keyspace.objectsFreed());
     }
 
-    private static void waste(Lines lines, MemoryUsage facts) {
+    private static void waste(InfoLines lines, MemoryUsage facts) {
         lines.add("allocator_frag_ratio", ratio(facts.active(), facts.allocated()))
                 .add("allocator_frag_bytes", facts.active() - facts.allocated())
                 .add("allocator_rss_ratio", ratio(facts.resident(), facts.active()))

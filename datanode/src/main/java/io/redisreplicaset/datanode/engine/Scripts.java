@@ -138,7 +138,7 @@ final class Scripts implements ScriptControl, InfoSource {
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (!section.equals("memory")) {
             return;
         }

@@ -104,6 +104,7 @@
 /// | [LoadProgress] | the progress of an RDB load |
 /// | [InstantaneousMetrics], [CpuTime], `EventLoopTimer` | rates, CPU time and the longest iteration, for INFO |
 /// | `ResidentMemory` | the process's RSS, for INFO |
+/// | [InfoLines] | the lines of one INFO section |
 @NullMarked
 package io.redisreplicaset.datanode.engine;
 

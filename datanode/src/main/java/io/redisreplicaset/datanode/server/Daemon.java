@@ -32,7 +32,7 @@ final class Daemon {
     /// Starts the background process and forwards its stderr.
     ///
     /// @return whether the process is listening
-    static boolean start(List<String> arguments) throws IOException, ConfigException {
+    static boolean start(Class<?> mainClass, List<String> arguments) throws IOException, ConfigException {
         if (arguments.getFirst().equals("-")) {
             throw new ConfigException("daemonize yes: wanted the configuration in a file, got it on standard input");
         }
@@ -41,7 +41,7 @@ final class Daemon {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-D" + PROPERTY + "=true", "-cp", System.getProperty("java.class.path")));
-        command.add(DataNodeMain.class.getName());
+        command.add(mainClass.getName());
         command.addAll(arguments);
         Process process = new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))

@@ -127,7 +127,7 @@ final class DataNode {
         membership.ifPresent(_ -> config.belongsToSet());
         sentinel = line.sentinel().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new SentinelService(core.env(), core.clientState().pubSub(), core.clientState().access(), loop, exit, line, files.directory()));
+                : Optional.of(new SentinelService(core.env(), core.clientState().pubSub(), core.clientState().access(), loop, exit, line.file().orElseThrow(), line.sentinel().orElseThrow(), files.directory()));
         sentinelPort = membership.filter(_ -> settings.whole(Directives.REPLICASET_SENTINEL_PORT) != 0).map(present -> new SentinelPort(core.env().settings(), core.clientState().clients(), present)); List<EventLoopTask> parts =
                 tasksInRunOrder(List.of(walks, aof, snapshots, firstSnapshot, loading, replication, transfers), score);
         List<InfoSource> info = new ArrayList<>(List.of(

@@ -73,7 +73,7 @@ public final class DataNodeMain {
             if (line.settings().isOn(Directives.DAEMONIZE)
                     && !Daemon.isThisProcess()
                     && !Systemd.of(line.settings()).supervises()) {
-                return Daemon.start(arguments) ? 0 : START_FAILED;
+                return Daemon.start(DataNodeMain.class, arguments) ? 0 : START_FAILED;
             }
             PasswordFile.apply(System.getenv(PasswordFile.VARIABLE), line.settings());
             node = DataNode.open(line);

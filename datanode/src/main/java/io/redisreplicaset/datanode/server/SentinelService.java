@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.config.ConfigText;
 import io.redisreplicaset.datanode.engine.Environment;
 import io.redisreplicaset.datanode.command.AccessControl;
 import io.redisreplicaset.datanode.command.PubSub;
@@ -39,16 +40,16 @@ final class SentinelService implements EventLoopTask {
 
     /// @param directory the working directory of scripts
     /// @throws ConfigException a `sentinel` directive is invalid
-    SentinelService(Environment env, PubSub pubSub, AccessControl access, MainEventLoop loop, Exit exit, CommandLine line, Path directory)
+    SentinelService(Environment env, PubSub pubSub, AccessControl access, MainEventLoop loop, Exit exit, Path configFile, List<ConfigText.Line> config, Path directory)
             throws ConfigException {
         this.env = env; this.pubSub = pubSub;
         this.exit = exit;
         Settings settings = env.settings();
-        file = new ConfigOnDisk(line.file().orElseThrow());
+        file = new ConfigOnDisk(configFile);
         machine = new SentinelMachine(
                 new SentinelMachine.Identity(
                         env.newId(), settings.portForPeers(), settings.get(Directives.REQUIRE_PASS)),
-                line.sentinel().orElseThrow(),
+                config,
                 new SentinelConf(env.log(), access, file, directory),
                 env.random(),
                 env.clock().nanos() / NANOS_PER_MILLI);

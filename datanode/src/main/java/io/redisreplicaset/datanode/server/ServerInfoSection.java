@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import io.redisreplicaset.datanode.engine.InfoReport;
 import io.redisreplicaset.datanode.engine.InfoSource;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /// @param file the config file; empty if there is none
 record ServerInfoSection(TransportKind transport, Optional<Path> file, Systemd systemd) implements InfoSource {
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("server")) {
             lines.add("monotonic_clock", "System.nanoTime")
                     .add("multiplexing_api", transport.name().toLowerCase(Locale.ROOT))

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.server;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.NodeLog;
 import io.redisreplicaset.datanode.engine.NodeIdentity;
 
@@ -156,7 +157,7 @@ final class TlsService implements InfoSource {
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("server") && isWanted) {
             lines.add("tls_certificate_sha256", identity.certificates().own())
                     .add("tls_certificate_expiry", identity.certificates().expiryUnixSeconds());

@@ -71,7 +71,7 @@ final class ConnectionSorter extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        if (StandbyLoop.isCurrentThread()) {
+        if (StandbyThread.isCurrentThread()) {
             standby.whenMainIsBack(ctx.channel(), () -> move(ctx, home));
         } else {
             attachSession(ctx);
@@ -164,7 +164,7 @@ final class ConnectionSorter extends ChannelInboundHandlerAdapter {
         }
         isMoving = false;
         boolean isControl = holdsControlOpening();
-        if (isControl && !StandbyLoop.isCurrentThread()) {
+        if (isControl && !StandbyThread.isCurrentThread()) {
             move(ctx, standby.eventLoop());
             return;
         }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// has no unanswered input, so replies stay in order and none is sent twice.
 final class ControlConnection extends ChannelInboundHandlerAdapter {
     /// Reading from the socket pauses while this many bytes of input are waiting for the main thread.
-    private static final int MAX_WAITING_BYTES = 2 * StandbyLoop.READ_BYTES;
+    private static final int MAX_WAITING_BYTES = 2 * StandbyThread.READ_BYTES;
 
     private final StandbyLoop standby;
     private final BusyResponder responder;

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.transport;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.config.ReplicaSetTlsMode;
@@ -212,7 +213,7 @@ public final class MasterPort implements EventLoopTask, InfoSource, NextMaster, 
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("replicaset")) {
             lines.add("clients_on_their_way_to_the_master", all.size());
         }

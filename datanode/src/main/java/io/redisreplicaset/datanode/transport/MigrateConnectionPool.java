@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.transport;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import io.redisreplicaset.datanode.command.KeyMigration;
 import io.redisreplicaset.datanode.command.MigrationControl;
@@ -65,7 +66,7 @@ public final class MigrateConnectionPool implements MigrationControl, EventLoopT
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("stats")) {
             lines.add("migrate_cached_sockets", links.size());
         }

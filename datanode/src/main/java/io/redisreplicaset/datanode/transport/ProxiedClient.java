@@ -30,8 +30,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
     /// The timeout for the master to accept or reject a proxied client, excluding local TLS handshake computation.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// Records whether a TLS client presented a certificate. Absent on plaintext connections.
-    static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> ARRIVAL = AttributeKey.valueOf("arrival");
+    
 
     private enum State {
         WAITING,
@@ -154,7 +153,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements ProxyC
         askedNanos = nowNanos;
         port.connectQueue().connecting(1);
         ReplicaSetTlsMode.ClientSecurity arrival = Objects.requireNonNullElse(
-                context().channel().attr(ARRIVAL).get(), ReplicaSetTlsMode.ClientSecurity.PLAIN);
+                context().channel().attr(TlsSessionHandler.CLIENT_SECURITY).get(), ReplicaSetTlsMode.ClientSecurity.PLAIN);
         ProxyConnection opening = usesLegacyProtocol
                 ? port.plainLink(master, arrival, this)
                 : port.link(master, arrival, buffered.state(), this);

@@ -47,7 +47,7 @@ final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
         return new MaxMessageHandle() {
             @Override
             public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
-                return readsOn && !StandbyLoop.isCurrentThread() && super.continueReading(mayHaveMore);
+                return readsOn && !StandbyThread.isCurrentThread() && super.continueReading(mayHaveMore);
             }
 
             @Override
@@ -59,8 +59,8 @@ final class SharedReadBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
             public ByteBuf allocate(ByteBufAllocator allocator) {
                 // Allocate a private buffer on the standby thread. A channel that moves there keeps this allocator, but
                 // the shared buffer belongs to its original event loop.
-                return StandbyLoop.isCurrentThread()
-                        ? allocator.directBuffer(StandbyLoop.READ_BYTES, StandbyLoop.READ_BYTES)
+                return StandbyThread.isCurrentThread()
+                        ? allocator.directBuffer(StandbyThread.READ_BYTES, StandbyThread.READ_BYTES)
                         : next(allocator);
             }
         };

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// Methods run on this loop unless documented otherwise.
 final class StandbyLoop {
-    static final int READ_BYTES = 4096;
+    
 
     /// Accepting pauses while this many accepted connections are not yet registered with an event loop.
     private static final int MAX_ARRIVALS = 256;
@@ -58,12 +58,7 @@ final class StandbyLoop {
     private static final long PUSH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long FLUSH_MILLIS = 1000;
 
-    private static final class StandbyThread extends FastThreadLocalThread {
-        StandbyThread(Runnable task) {
-            super(task, "standby");
-            setDaemon(true);
-        }
-    }
+
 
     private record Arrival(Channel channel, EventLoop home) {}
 
@@ -107,10 +102,7 @@ final class StandbyLoop {
         Future<?> _ = loop.scheduleWithFixedDelay(this::tickOrFail, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Whether the caller runs on this event loop's thread. Thread-safe.
-    static boolean isCurrentThread() {
-        return Thread.currentThread() instanceof StandbyThread;
-    }
+
 
     EventLoop eventLoop() {
         return loop;

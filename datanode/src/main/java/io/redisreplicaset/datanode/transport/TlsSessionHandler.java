@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.transport;
+import io.netty.util.AttributeKey;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// Makes a TLS connection behave like a plain one for later handlers: it becomes connected and active after the
 /// handshake, it closes promptly, and bad input from the peer never counts as an internal error.
 final class TlsSessionHandler extends ChannelDuplexHandler {
+/// Records whether a TLS client presented a certificate. Absent on plaintext connections.
+static final AttributeKey<ReplicaSetTlsMode.ClientSecurity> CLIENT_SECURITY = AttributeKey.valueOf("client-security");
+
     /// The timeout for writing the TLS close_notify record.
     private static final long CLOSE_NOTIFY_MILLIS = 100;
 
@@ -79,7 +83,7 @@ final class TlsSessionHandler extends ChannelDuplexHandler {
         }
         isOpen = true;
         Channel channel = ctx.channel();
-        channel.attr(ProxiedClient.ARRIVAL)
+        channel.attr(CLIENT_SECURITY)
                 .set(
                         peerIsCertified()
                                 ? ReplicaSetTlsMode.ClientSecurity.CERTIFIED

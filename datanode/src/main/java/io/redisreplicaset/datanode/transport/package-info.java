@@ -39,6 +39,7 @@
 /// | [TransportKind] | epoll, io_uring or NIO |
 /// | `HostResolver`, `ConnectionAddresses` | non-blocking DNS lookups; a connection's addresses as text |
 /// | `ChannelActions`, `SocketOptions` | fire-and-forget channel operations; TCP options |
+/// | `StandbyThread` | the thread that answers while the main thread is busy |
 @NullMarked
 package io.redisreplicaset.datanode.transport;
 

@@ -88,7 +88,7 @@ final class MemberCommandsPageTest {
         Stream<CommandSpec> ofDataPort = AllCommands.table().all().stream()
                 .flatMap(command ->
                         command.subcommands().isEmpty() ? Stream.of(command) : command.subcommands().values().stream());
-        return Stream.concat(ofDataPort, Stream.of(SentinelCommands.forRules()))
+        return Stream.concat(ofDataPort, Stream.of(SentinelCommands.forRules().spec()))
                 .map(command -> command.name().replace('|', ' ').toUpperCase(Locale.ROOT));
     }
 

@@ -232,7 +232,7 @@ final class InfoReportTest {
     void a_value_forges_no_lines() {
         StringBuilder text = new StringBuilder();
 
-        new InfoReport.Lines(text).add("master_host", "a\r\nrole:master");
+        new InfoLines(text).add("master_host", "a\r\nrole:master");
 
         assertThat(text).hasToString("master_host:a  role:master\r\n");
     }

@@ -138,15 +138,15 @@ final class AnnotationCommands {
             // An admission policy denial and a failed JSON Patch test both return 422, so check the message.
             boolean isAnother = refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND
                     || (refused.getCode() == UNPROCESSABLE
-                            && !ChildObjects.messageOf(refused).contains(" denied "));
+                            && !ApiErrors.messageOf(refused).contains(" denied "));
             if (isAnother) {
                 return Optional.empty();
             }
-            if (!ChildObjects.isLasting(refused)) {
+            if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
             return Optional.of(
-                    "Annotation " + annotation + " cannot be removed: " + ChildObjects.messageOf(refused));
+                    "Annotation " + annotation + " cannot be removed: " + ApiErrors.messageOf(refused));
         }
     }
 }

@@ -97,7 +97,7 @@ final class BackgroundApiWrite {
         try {
             refused = work.get();
         } catch (RuntimeException failed) {
-            refused = List.of(ChildObjects.messageOf(failed));
+            refused = List.of(ApiErrors.messageOf(failed));
         } finally {
             if (end(refused)) {
                 wake.run();

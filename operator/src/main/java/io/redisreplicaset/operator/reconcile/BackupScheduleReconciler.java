@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 /// Applies one replica set's backup schedule and retention, and reports its backup health. Confined to the reconcile
 /// thread.
 final class BackupScheduleReconciler {
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final Backups backupCache;
 
     // The last parsed cron expression. Cached because parsing costs more than an entire idle reconcile.
     private @Nullable String cron;
     private Optional<Schedule> schedule = Optional.empty();
 
-    BackupScheduleReconciler(ReconcileContext cluster) {
-        this.cluster = cluster;
+    BackupScheduleReconciler(OperatorEnvironment env, Backups backupCache) {
+        this.env = env; this.backupCache = backupCache;
     }
 
     /// Creates due backups and expires old ones. API errors are reported to `outcome` and never fail the reconcile.
@@ -43,8 +43,8 @@ final class BackupScheduleReconciler {
             outcome.end(List.of());
             return wait;
         }
-        Instant now = cluster.wallClock().instant();
-        List<RedisReplicaSetBackup> backups = cluster.backups().of(set);
+        Instant now = env.wallClock().instant();
+        List<RedisReplicaSetBackup> backups = backupCache.of(set);
         try {
             schedule(policy).flatMap(times -> times.due(set, backups, now)).ifPresent(this::create);
             // Expire one backup per reconcile, since a failover may be waiting. The write triggers the next reconcile.
@@ -62,8 +62,8 @@ final class BackupScheduleReconciler {
 
     private void create(RedisReplicaSetBackup backup) {
         if (BackupReconciler.writeUnlessConflict(
-                () -> cluster.client().resource(backup).create())) {
-            cluster.metrics().wrote("backup");
+                () -> env.client().resource(backup).create())) {
+            env.metrics().wrote("backup");
         }
     }
 
@@ -72,7 +72,7 @@ final class BackupScheduleReconciler {
         if (surplus.isEmpty()) {
             return Optional.empty();
         }
-        List<RedisReplicaSet> sets = cluster.client()
+        List<RedisReplicaSet> sets = env.client()
                 .resources(RedisReplicaSet.class)
                 .inNamespace(set.getMetadata().getNamespace())
                 .list()
@@ -84,8 +84,8 @@ final class BackupScheduleReconciler {
 
     private void expire(RedisReplicaSetBackup backup, Instant now) {
         BackupStatus expiring = backup.getStatus().in(BackupPhase.EXPIRING, "Expired by the retention policy", now);
-        if (BackupReconciler.replaceStatus(cluster.client(), backup, expiring)) {
-            cluster.metrics().wrote("backup");
+        if (BackupReconciler.replaceStatus(env.client(), backup, expiring)) {
+            env.metrics().wrote("backup");
         }
     }
 
@@ -93,16 +93,16 @@ final class BackupScheduleReconciler {
     RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
         BackupPolicy policy = set.getSpec().backup();
         if (policy == null) {
-            cluster.metrics().backups().forget(SetReference.of(set));
+            env.metrics().backups().forget(SetReference.of(set));
             return status.toBuilder().withoutCondition(ConditionType.BACKED_UP).build();
         }
         BackupHealth health = BackupHealth.of(
                 set,
                 policy,
                 schedule(policy),
-                cluster.backups().of(set),
-                cluster.wallClock().instant());
-        cluster.metrics().backups().update(SetReference.of(set), health.lastGood(), health.overdueAt());
+                backupCache.of(set),
+                env.wallClock().instant());
+        env.metrics().backups().update(SetReference.of(set), health.lastGood(), health.overdueAt());
         return status.toBuilder().condition(health.condition()).build();
     }
 

@@ -43,9 +43,7 @@ final class ChildObjects {
     /// The annotation that holds a hash of the last applied state.
     static final String APPLIED = RedisReplicaSet.GROUP + "/applied";
 
-    /// HTTP codes for which an immediate retry would not help. 500 comes from a dead webhook or an exhausted NodePort
-    /// range.
-    private static final Set<Integer> LASTING_REFUSALS = Set.of(400, 403, 422, 500);
+    
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -142,25 +140,16 @@ final class ChildObjects {
             }
             return Optional.empty();
         } catch (KubernetesClientException refused) {
-            if (!isLasting(refused)) {
+            if (!ApiErrors.isLasting(refused)) {
                 throw refused;
             }
-            return Optional.of(object.getKind() + " " + object.getMetadata().getName() + ": " + messageOf(refused));
+            return Optional.of(object.getKind() + " " + object.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
         }
     }
 
-    /// Returns the API server's error message, without the request and status details that the client library adds.
-    static String messageOf(Exception failure) {
-        return failure instanceof KubernetesClientException refused
-                        && refused.getStatus() != null
-                        && refused.getStatus().getMessage() != null
-                ? refused.getStatus().getMessage()
-                : PlainReason.of(failure);
-    }
 
-    static boolean isLasting(KubernetesClientException refused) {
-        return LASTING_REFUSALS.contains(refused.getCode());
-    }
+
+
 
     private <T extends HasMetadata> void apply(
             T wanted, InformerEventSource<T, RedisReplicaSet> cache, RedisReplicaSet set) {
@@ -171,7 +160,7 @@ final class ChildObjects {
         Optional<T> present = cached.isPresent()
                 ? cached
                 : Optional.ofNullable(client.resource(wanted).get());
-        present.ifPresent(object -> requireOwnOrOrphan(client, set, object));
+        present.ifPresent(object -> OwnerChecks.requireOwnOrOrphan(client, set, object));
         if (present.isPresent() && isAsApplied(json, hash, present.get())) {
             return;
         }
@@ -201,27 +190,9 @@ final class ChildObjects {
                         tree(wanted), tree(client.getKubernetesSerialization().asJson(present)));
     }
 
-    /// Throws unless the set owns the object, or the object is an orphan with the set's labels. The caller's next
-    /// write adopts such an orphan.
-    static void requireOwnOrOrphan(KubernetesClient client, RedisReplicaSet set, HasMetadata object) {
-        if (Ownership.isOrphan(set, object)) {
-            SetStore.requireLive(client, set);
-        } else {
-            refuseForeign(object, set.getMetadata().getUid());
-        }
-    }
 
-    /// Throws if the set does not own the object. A leftover of a deleted set with the same name is garbage-collected,
-    /// and then re-created.
-    static void refuseForeign(HasMetadata object, String setUid) {
-        boolean isOurs = object.getMetadata().getOwnerReferences().stream()
-                .map(OwnerReference::getUid)
-                .anyMatch(setUid::equals);
-        if (!isOurs) {
-            throw new IllegalStateException(
-                    object.getKind() + " " + object.getMetadata().getName() + " already exists and is not owned by this set");
-        }
-    }
+
+
 
     private static JsonNode tree(String json) {
         try {

@@ -103,7 +103,7 @@ final class KubernetesSetRuntime implements SetRuntime {
             Runnable wake) {
         this.reference = SetReference.of(set);
         this.cluster = cluster;
-        this.volumes = new VolumeExpansionReconciler(cluster);
+        this.volumes = new VolumeExpansionReconciler(cluster.env(), cluster.pods(), cluster.claims());
         this.hosts = new SetHosts(cluster.hosts()::named);
         this.store = new SetStore(cluster.client(), reference, cluster.metrics());
         this.obstacles = new Obstacles(cluster.steadyClock(), this::emitFailure, wake);
@@ -116,15 +116,15 @@ final class KubernetesSetRuntime implements SetRuntime {
         Function<String, BackgroundApiWrite> chore =
                 work -> new BackgroundApiWrite(cluster.steadyClock(), obstacles.source(work), wake);
         this.backgroundWrites = BackgroundApiWrites.of(chore);
-        this.reachability = new ReachabilityReconciler(cluster, chore.apply("labelling unreachable pods"));
-        this.placement = new PlacementReconciler(cluster, chore.apply("replacing or moving pods"));
-        this.requests = new ResourceRequests(cluster);
-        this.tls = new TlsReconciler(set, cluster);
-        this.backups = new BackupScheduleReconciler(cluster);
-        this.restore = new RestoreReconciler(cluster);
+        this.reachability = new ReachabilityReconciler(cluster.pods(), cluster.slices(), chore.apply("labelling unreachable pods"));
+        this.placement = new PlacementReconciler(cluster.env(), cluster.pods(), cluster.claims(), cluster.hosts(), chore.apply("replacing or moving pods"));
+        this.requests = new ResourceRequests(cluster.env(), cluster.pods(), cluster.claims());
+        this.tls = new TlsReconciler(set, cluster.env(), cluster.pods());
+        this.backups = new BackupScheduleReconciler(cluster.env(), cluster.backups());
+        this.restore = new RestoreReconciler(cluster.env(), cluster.pods(), cluster.backups());
         this.secrets = secrets;
         this.profiles = new RuntimeConfigSync(this, secrets, cluster.steadyClock());
-        this.source = new SourceReconciler(this, cluster);
+        this.source = new SourceReconciler(this, cluster.env());
         this.commands = commands;
         this.wanted = set;
         this.stored = set;

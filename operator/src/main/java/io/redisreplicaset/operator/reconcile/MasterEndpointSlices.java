@@ -73,7 +73,7 @@ final class MasterEndpointSlices {
     private void replace(RedisReplicaSet set, EndpointSlice wanted, Predicate<EndpointSlice> stays) {
         Optional<EndpointSlice> present = cache.get(ResourceID.fromResource(wanted));
         for (int tries = 0; tries < TRIES; tries++) {
-            present.ifPresent(slice -> ChildObjects.requireOwnOrOrphan(client, set, slice));
+            present.ifPresent(slice -> OwnerChecks.requireOwnOrOrphan(client, set, slice));
             if (present.filter(stays).isPresent() || write(forRouting(wanted, present), present)) {
                 return;
             }
@@ -122,7 +122,7 @@ final class MasterEndpointSlices {
                 ObjectMetaBuilder metadata =
                         slice.getMetadata().edit().addToLabels(MasterEndpointSlice.NO_BACKUP_LABEL, "true");
                 if (isOrphan) {
-                    SetStore.requireLive(client, set);
+                    OwnerChecks.requireLive(client, set);
                     metadata.withOwnerReferences(Ownership.afterAdoption(set, slice));
                 }
                 write(slice.edit().withMetadata(metadata.build()).build(), Optional.of(slice));

@@ -96,7 +96,7 @@ record MetadataReconciler(KubernetesClient client, SetEventSources sources, Oper
             return isStale
                     ? Optional.empty()
                     : Optional.of(cached.getKind() + " " + cached.getMetadata().getName() + ": "
-                            + ChildObjects.messageOf(refused));
+                            + ApiErrors.messageOf(refused));
         }
     }
 }

@@ -48,7 +48,7 @@ record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
             return updated;
         } catch (KubernetesClientException refused) {
             refusal.accept("Secret " + secret.getMetadata().getName() + " did not get spec.inheritedMetadata: "
-                    + ChildObjects.messageOf(refused));
+                    + ApiErrors.messageOf(refused));
             return secret;
         }
     }
@@ -62,7 +62,7 @@ record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
 
     /// Makes the set the owner of the Secret and replaces its data. Fails if the Secret has changed since it was read.
     Secret adopt(RedisReplicaSet set, Secret orphan, Map<String, String> data) {
-        SetStore.requireLive(client, set);
+        OwnerChecks.requireLive(client, set);
         Secret adopted = client.resource(new SecretBuilder(orphan)
                         .editMetadata()
                         .withOwnerReferences(Ownership.afterAdoption(set, orphan))
@@ -80,7 +80,7 @@ record NamedSecrets(KubernetesClient client, OperatorMetrics metrics) {
         if (present == null) {
             written = client.resource(wanted).create();
         } else {
-            ChildObjects.refuseForeign(present, set.getMetadata().getUid());
+            OwnerChecks.refuseForeign(present, set.getMetadata().getUid());
             written = client.resource(new SecretBuilder(present)
                             .withData(wanted.getData())
                             .build())

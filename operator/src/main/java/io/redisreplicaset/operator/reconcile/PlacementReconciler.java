@@ -41,7 +41,7 @@ final class PlacementReconciler {
     /// How long a Kubernetes node must have been ready before a member is moved to it.
     private static final Duration MIN_HOST_READY_TIME = Duration.ofSeconds(15);
 
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcReconciler; private final KubernetesNodeEventSource kubernetesNodes;
     private final BackgroundApiWrite writes;
     private final LostMembers lostMembers = new LostMembers();
     private final Rebalancer rebalancer = new Rebalancer();
@@ -51,17 +51,17 @@ final class PlacementReconciler {
     private Instant nextChange = Instant.MAX;
     private Set<String> reported = Set.of();
 
-    PlacementReconciler(ReconcileContext cluster, BackgroundApiWrite writes) {
-        this.cluster = cluster;
+    PlacementReconciler(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcReconciler, KubernetesNodeEventSource kubernetesNodes, BackgroundApiWrite writes) {
+        this.env = env; this.setPods = setPods; this.pvcReconciler = pvcReconciler; this.kubernetesNodes = kubernetesNodes;
         this.writes = writes;
     }
 
     void reconcile(RedisReplicaSet set, ClusterView view, Phase phase) {
-        Map<String, Pod> pods = cluster.pods().of(set).stream()
+        Map<String, Pod> pods = setPods.of(set).stream()
                 .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), Function.identity()));
-        MemberPvcs pvcs = cluster.claims().of(set);
+        MemberPvcs pvcs = pvcReconciler.of(set);
         List<Member> members = pods.values().stream()
-                .map(pod -> PodMembers.of(pod, NodeVolumes.mountedBy(pod).flatMap(pvcs::named), cluster.hosts()::named))
+                .map(pod -> PodMembers.of(pod, NodeVolumes.mountedBy(pod).flatMap(pvcs::named), kubernetesNodes::named))
                 .sorted(Comparator.comparing(Member::name))
                 .toList();
         Function<Member, Pod> podOf = member -> Objects.requireNonNull(pods.get(member.name()));
@@ -84,7 +84,7 @@ final class PlacementReconciler {
                     .filter(pvc ->
                             pvcs.named(pvc).filter(MemberPvcs::isReplaced).isPresent())
                     .filter(_ -> hasReturned(podOf.apply(member), view))
-                    .ifPresent(pvc -> changes.add(() -> cluster.claims().markReplaced(set, pvc, null)));
+                    .ifPresent(pvc -> changes.add(() -> pvcReconciler.markReplaced(set, pvc, null)));
         }
         if (isIdle(view, phase) && domains.isConcentrated()) {
             Pod any = podOf.apply(members.getFirst());
@@ -102,7 +102,7 @@ final class PlacementReconciler {
     private boolean isMultiZone(List<Member> members) {
         return Stream.concat(
                                 members.stream().map(Member::zone),
-                                cluster.hosts().all().stream().map(Host::zone))
+                                kubernetesNodes.all().stream().map(Host::zone))
                         .flatMap(Optional::stream)
                         .distinct()
                         .limit(2)
@@ -129,8 +129,8 @@ final class PlacementReconciler {
     }
 
     private List<Rebalancer.Destination> destinations(Pod pod, ClusterView view) {
-        Instant settledBefore = cluster.wallClock().instant().minus(MIN_HOST_READY_TIME);
-        Map<Boolean, List<Host>> bySettled = cluster.hosts().all().stream()
+        Instant settledBefore = env.wallClock().instant().minus(MIN_HOST_READY_TIME);
+        Map<Boolean, List<Host>> bySettled = kubernetesNodes.all().stream()
                 .filter(host -> host.readySince().isPresent() && NodeConstraints.admit(pod.getSpec(), host))
                 .sorted(Comparator.comparing(Host::name))
                 .collect(Collectors.partitioningBy(
@@ -173,7 +173,7 @@ final class PlacementReconciler {
                 .ifPresent(condition -> findings.put(condition.message(), Reason.VOTERS_CONCENTRATED));
         findings.forEach((message, reason) -> {
             if (!reported.contains(message)) {
-                cluster.events().emit(SetReference.of(set), reason, message);
+                env.events().emit(SetReference.of(set), reason, message);
             }
         });
         reported = findings.keySet();
@@ -183,8 +183,8 @@ final class PlacementReconciler {
     /// may be created as soon as the old one is gone and must not mount that PVC.
     private void replace(RedisReplicaSet set, Pod pod, Decision.Replace decision) {
         Optional<String> pvc = decision.member().pvc();
-        pvc.ifPresent(name -> cluster.claims().markReplaced(set, name, MemberPvcs.NODE_LOST));
-        cluster.pods().forceDelete(pod);
+        pvc.ifPresent(name -> pvcReconciler.markReplaced(set, name, MemberPvcs.NODE_LOST));
+        setPods.forceDelete(pod);
         record(
                 set,
                 pvc.isPresent() ? Reason.VOLUME_REPLACED : Reason.POD_REPLACED,
@@ -195,13 +195,13 @@ final class PlacementReconciler {
     /// Marks a pod as outdated, so that the rolling update reschedules it. The pod is labelled before its PVC;
     /// otherwise `hasReturned` would take it for a recovered pod and cancel the PVC's replacement.
     private void move(RedisReplicaSet set, Pod pod, Rebalancer.Move move) {
-        cluster.pods().markOutdated(pod, MOVING);
+        setPods.markOutdated(pod, MOVING);
         move.member()
                 .pvc()
                 .ifPresent(name ->
-                        cluster.claims().markMovedFrom(set, name, pod.getSpec().getNodeName()));
+                        pvcReconciler.markMovedFrom(set, name, pod.getSpec().getNodeName()));
         Optional<String> pvc = move.member().pvc().filter(_ -> move.replacesVolume());
-        pvc.ifPresent(name -> cluster.claims().markReplaced(set, name, MemberPvcs.MOVED));
+        pvc.ifPresent(name -> pvcReconciler.markReplaced(set, name, MemberPvcs.MOVED));
         record(
                 set,
                 Reason.REPLICA_MOVED,
@@ -216,7 +216,7 @@ final class PlacementReconciler {
     }
 
     private void record(RedisReplicaSet set, Reason reason, Member member, String message) {
-        cluster.events().emit(SetReference.of(set), reason, message, Optional.of(member.name()));
+        env.events().emit(SetReference.of(set), reason, message, Optional.of(member.name()));
     }
 
     /// Returns the next placement deadline or write retry, capped at `latest`.

@@ -32,7 +32,7 @@ final class PodDryRun {
                             .flatMap(ExceededQuota::in)
                             .filter(quota -> outdated.stream().allMatch(quota::fitsWithout))
                             .isPresent();
-            return lacksOnlyRoom ? Optional.empty() : Optional.of(ChildObjects.messageOf(refused));
+            return lacksOnlyRoom ? Optional.empty() : Optional.of(ApiErrors.messageOf(refused));
         }
     }
 }

@@ -66,7 +66,7 @@ final class PodReconciler {
             try {
                 reconcile(set, image, tls, pod);
             } catch (KubernetesClientException refused) {
-                refusals.add("Pod " + pod.getMetadata().getName() + ": " + ChildObjects.messageOf(refused));
+                refusals.add("Pod " + pod.getMetadata().getName() + ": " + ApiErrors.messageOf(refused));
             }
         }
         return refusals.stream().sorted().toList();

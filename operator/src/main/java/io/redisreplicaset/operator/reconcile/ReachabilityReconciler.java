@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /// Such a pod loses its role label, which removes it from `<set>-ro`, and is labelled unreachable, which removes it
 /// from `<set>-sentinel`. The planner restores the role label once the data node responds.
 final class ReachabilityReconciler {
-    private final ReconcileContext cluster;
+    private final SetPods setPods; private final MasterEndpointSlices masterSlices;
     private final BackgroundApiWrite writes;
     private Instant nextChange = Instant.MAX;
 
-    ReachabilityReconciler(ReconcileContext cluster, BackgroundApiWrite writes) {
-        this.cluster = cluster;
+    ReachabilityReconciler(SetPods setPods, MasterEndpointSlices masterSlices, BackgroundApiWrite writes) {
+        this.setPods = setPods; this.masterSlices = masterSlices;
         this.writes = writes;
     }
 
@@ -41,7 +41,7 @@ final class ReachabilityReconciler {
                 .orElse(Instant.MAX);
         List<Runnable> changes = new ArrayList<>();
         List<Pod> inService = new ArrayList<>();
-        for (Pod pod : cluster.pods().of(set)) {
+        for (Pod pod : setPods.of(set)) {
             Optional<ObservedNode> node = view.observed().node(pod.getMetadata().getName());
             boolean isOut = node.filter(reachability::isOutOfService).isPresent();
             if (!isOut) {
@@ -52,13 +52,13 @@ final class ReachabilityReconciler {
                     isOut && PodNodes.address(pod).isPresent(),
                     node.filter(reachability::answers).isPresent());
             if (!labels.isEmpty()) {
-                changes.add(() -> cluster.pods().relabel(pod, labels, Map.of()));
+                changes.add(() -> setPods.relabel(pod, labels, Map.of()));
             }
         }
         // Remove an unreachable master from its Service only if no failover can follow soon. kube-proxy applies one
         // change per second, so the removal would delay routing to the new master.
         if (phase == Phase.BLOCKED || (view.servingMaster().isEmpty() && !reachability.reachesHalf())) {
-            changes.add(() -> cluster.slices().clearDeletedMaster(set, inService));
+            changes.add(() -> masterSlices.clearDeletedMaster(set, inService));
         }
         writes.runAll(set, changes);
     }

@@ -26,4 +26,4 @@ record ReconcileContext(
         InstantSource steadyClock,
         InstantSource wallClock,
         String dataNodeImage,
-        String coordinator) {}
+        String coordinator) { OperatorEnvironment env() { return new OperatorEnvironment(client, events, metrics, steadyClock, wallClock); } }

@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 
 /// Gives a new set its [DefaultResources], and warns of pods that request no CPU or memory.
 final class ResourceRequests {
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcs;
 
-    ResourceRequests(ReconcileContext cluster) {
-        this.cluster = cluster;
+    ResourceRequests(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcs) {
+        this.env = env; this.setPods = setPods; this.pvcs = pvcs;
     }
 
     /// Whether the set is about to create its first pod and has no defaults yet. A set that starts with data (kept
@@ -36,8 +36,8 @@ final class ResourceRequests {
                 && spec.bootstrap() == null
                 && spec.source() == null
                 && SetIdentity.on(set).isEmpty()
-                && cluster.pods().of(set).isEmpty()
-                && cluster.claims().of(set).pvcs().isEmpty();
+                && setPods.of(set).isEmpty()
+                && pvcs.of(set).pvcs().isEmpty();
     }
 
     /// @param pod the pod as it would be created without default requests
@@ -49,8 +49,8 @@ final class ResourceRequests {
     /// because it has no requests.
     private Pod admitted(Pod pod) {
         try {
-            return cluster.client()
-                    .resource(PodSecurityIds.fitted(cluster.client(), pod))
+            return env.client()
+                    .resource(PodSecurityIds.fitted(env.client(), pod))
                     .dryRun()
                     .create();
         } catch (KubernetesClientException refused) {
@@ -61,7 +61,7 @@ final class ResourceRequests {
     /// Returns the status with the `ResourcesRequested` condition. It is based on the live pods, so LimitRange defaults
     /// count.
     RedisReplicaSetStatus describe(RedisReplicaSet set, RedisReplicaSetStatus status) {
-        List<Pod> pods = cluster.pods().of(set);
+        List<Pod> pods = setPods.of(set);
         if (pods.isEmpty()) {
             return status;
         }
@@ -80,7 +80,7 @@ final class ResourceRequests {
                         ConditionStatus.of(missing.isEmpty()),
                         missing.isEmpty() ? "RequestsSet" : Reason.RESOURCES_MISSING.word(),
                         message,
-                        cluster.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
+                        env.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
                         set.getMetadata().getGeneration()))
                 .build();
     }
@@ -89,7 +89,7 @@ final class ResourceRequests {
     void warn(RedisReplicaSet set, RedisReplicaSetStatus before, RedisReplicaSetStatus after) {
         warning(after)
                 .filter(_ -> warning(before).isEmpty())
-                .ifPresent(message -> cluster.events().emit(SetReference.of(set), Reason.RESOURCES_MISSING, message));
+                .ifPresent(message -> env.events().emit(SetReference.of(set), Reason.RESOURCES_MISSING, message));
     }
 
     private static Optional<String> warning(RedisReplicaSetStatus status) {

@@ -18,18 +18,18 @@ import java.util.Optional;
 
 /// Bootstraps a new replica set from a backup, and reports the restore's progress.
 final class RestoreReconciler {
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final SetPods setPods; private final Backups backupCache;
 
     /// The message of the last Event. Confined to the reconcile thread.
     private String lastMessage = "";
 
-    RestoreReconciler(ReconcileContext cluster) {
-        this.cluster = cluster;
+    RestoreReconciler(OperatorEnvironment env, SetPods setPods, Backups backupCache) {
+        this.env = env; this.setPods = setPods; this.backupCache = backupCache;
     }
 
     private RestorePlan plan(RedisReplicaSet set, RedisReplicaSetStatus status) {
         return RestorePlan.of(
-                set, status, name -> cluster.backups().named(set.getMetadata().getNamespace(), name));
+                set, status, name -> backupCache.named(set.getMetadata().getNamespace(), name));
     }
 
     /// Returns why no pod may be created yet. Also deletes the first pod if its restore source no longer matches the
@@ -40,7 +40,7 @@ final class RestoreReconciler {
         }
         return switch (plan(set, set.getStatus())) {
             case RestorePlan.Waiting(String why) ->
-                Optional.of(why).filter(_ -> cluster.pods().of(set).isEmpty());
+                Optional.of(why).filter(_ -> setPods.of(set).isEmpty());
             case RestorePlan.From(RestoreContainer.Source source) -> replaceUnlessFrom(set, Optional.of(source));
             case RestorePlan.Nothing() -> replaceUnlessFrom(set, Optional.empty());
         };
@@ -49,7 +49,7 @@ final class RestoreReconciler {
     private Optional<String> replaceUnlessFrom(RedisReplicaSet set, Optional<RestoreContainer.Source> source) {
         firstPod(set)
                 .filter(pod -> !pod.isMarkedForDeletion() && RestoreContainer.isOutdated(pod, source))
-                .ifPresent(cluster.pods()::delete);
+                .ifPresent(setPods::delete);
         return Optional.empty();
     }
 
@@ -63,7 +63,7 @@ final class RestoreReconciler {
         return switch (plan(set, status)) {
             case RestorePlan.Nothing() -> pod;
             case RestorePlan.From(RestoreContainer.Source source) ->
-                RestoreContainer.addTo(pod, source, cluster.backups().image());
+                RestoreContainer.addTo(pod, source, backupCache.image());
             case RestorePlan.Waiting(String why) -> throw new IllegalStateException(why);
         };
     }
@@ -86,7 +86,7 @@ final class RestoreReconciler {
                 && before.filter(old -> old.message().equals(progress.words())).isEmpty();
         if (isNew) {
             lastMessage = progress.words();
-            cluster.events().emit(SetReference.of(set), progress.reason(), progress.words());
+            env.events().emit(SetReference.of(set), progress.reason(), progress.words());
         }
         return status.toBuilder()
                 .condition(new SetCondition(
@@ -94,7 +94,7 @@ final class RestoreReconciler {
                         ConditionStatus.of(progress.reason() == Reason.RESTORE_COMPLETED),
                         progress.reason().word(),
                         progress.words(),
-                        cluster.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
+                        env.wallClock().instant().truncatedTo(ChronoUnit.SECONDS),
                         set.getMetadata().getGeneration()))
                 .build();
     }
@@ -121,6 +121,6 @@ final class RestoreReconciler {
     }
 
     private Optional<Pod> firstPod(RedisReplicaSet set) {
-        return cluster.pods().of(set, Names.node(set.getMetadata().getName(), RestoreContainer.ORDINAL));
+        return setPods.of(set, Names.node(set.getMetadata().getName(), RestoreContainer.ORDINAL));
     }
 }

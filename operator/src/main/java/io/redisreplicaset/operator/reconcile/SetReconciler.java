@@ -131,7 +131,7 @@ public final class SetReconciler implements Reconciler<RedisReplicaSet>, AutoClo
                 sources,
                 new ChildObjects(client, sources, metrics),
                 new PodReconciler(pods, events, wallClock),
-                new SetRecovery(cluster, sources));
+                new SetRecovery(cluster.env(), cluster.pods(), cluster.slices(), sources));
         List<EventSource<?, RedisReplicaSet>> all = new ArrayList<>(sources.all());
         all.add(backups.cache());
         return all;

@@ -35,16 +35,16 @@ final class SetRecovery {
     /// The init container through which Velero's file system backup fills the volumes of a restored pod.
     private static final String VELERO_RESTORE = "restore-wait";
 
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final SetPods setPods; private final MasterEndpointSlices masterSlices;
     private final KubernetesClient client;
     private final SetEventSources sources;
     private final NamedSecrets secrets;
 
-    SetRecovery(ReconcileContext cluster, SetEventSources sources) {
-        this.cluster = cluster;
-        this.client = cluster.client();
+    SetRecovery(OperatorEnvironment env, SetPods setPods, MasterEndpointSlices masterSlices, SetEventSources sources) {
+        this.env = env; this.setPods = setPods; this.masterSlices = masterSlices;
+        this.client = env.client();
         this.sources = sources;
-        this.secrets = new NamedSecrets(client, cluster.metrics());
+        this.secrets = new NamedSecrets(client, env.metrics());
     }
 
     /// Returns the set with any lost operator annotations restored in memory. Reads only caches, so that a standby can
@@ -87,7 +87,7 @@ final class SetRecovery {
     /// @throws IllegalStateException if the VolumeSnapshot cannot be used, or the set is being deleted
     RecoveryStep advance(RedisReplicaSet set) {
         StoredData data = cached(set);
-        if (!cluster.pods().of(set).isEmpty()
+        if (!setPods.of(set).isEmpty()
                 || (ownsAccount(set) && data.orphanedPods().isEmpty())) {
             return inherit(data, OrphanedSecrets.none(set));
         }
@@ -142,7 +142,7 @@ final class SetRecovery {
                 yield new RecoveryStep.Reread();
             }
             case RetainedVolumes.StaleIdentity _ -> {
-                List<Pod> own = cluster.pods().of(set);
+                List<Pod> own = setPods.of(set);
                 if (!own.isEmpty()) {
                     yield deletePods(set, own, "have lost their PVCs");
                 }
@@ -211,8 +211,8 @@ final class SetRecovery {
         if (restoring.isPresent()) {
             return restoring.get();
         }
-        SetStore.requireLive(client, set);
-        pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(cluster.pods()::delete);
+        OwnerChecks.requireLive(client, set);
+        pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(setPods::delete);
         return new RecoveryStep.Wait("Waiting for the pods " + names(pods) + " to terminate: they " + why);
     }
 
@@ -246,8 +246,8 @@ final class SetRecovery {
                 .filter(pod -> runsIdentity(set, pod) && !InternalPasswordFile.isOfOtherNamespace(pod))
                 .toList();
         if (!orphans.isEmpty()) {
-            SetStore.requireLive(client, set);
-            orphans.forEach(pod -> cluster.pods().setOwners(pod, Ownership.afterAdoption(set, pod)));
+            OwnerChecks.requireLive(client, set);
+            orphans.forEach(pod -> setPods.setOwners(pod, Ownership.afterAdoption(set, pod)));
             emit(set, Reason.PODS_ADOPTED, "Adopted the pods " + names(orphans) + ", which had no owner");
         }
     }
@@ -260,7 +260,7 @@ final class SetRecovery {
     void repair(RedisReplicaSet set, RedisReplicaSet stored) {
         StoredData data = cached(set);
         adoptPods(data);
-        cluster.slices().adopt(set);
+        masterSlices.adopt(set);
         if (SetIdentity.on(set).isPresent()
                 && SetIdentity.on(stored).isEmpty()
                 && set.getStatus().epoch() > 0) {
@@ -278,14 +278,14 @@ final class SetRecovery {
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
                             json(Map.of("metadata", Map.of("annotations", missing))));
-            cluster.metrics().wrote("persistentvolumeclaim");
+            env.metrics().wrote("persistentvolumeclaim");
             sources.claims.handleRecentResourceUpdate(ResourceID.fromResource(pvc), patched, pvc);
         }
     }
 
     private StoredData cached(RedisReplicaSet set) {
         return new StoredData(
-                set, sources.claims.getSecondaryResources(set), cluster.pods().labelled(set));
+                set, sources.claims.getSecondaryResources(set), setPods.labelled(set));
     }
 
     private StoredData live(RedisReplicaSet set) {
@@ -306,7 +306,7 @@ final class SetRecovery {
     private void annotate(RedisReplicaSet set, Map<String, ?> annotations) {
         Map<String, Object> metadata = Map.of("uid", set.getMetadata().getUid(), "annotations", annotations);
         client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), json(Map.of("metadata", metadata)));
-        cluster.metrics().wrote("annotation");
+        env.metrics().wrote("annotation");
     }
 
     private String json(Object patch) {
@@ -314,7 +314,7 @@ final class SetRecovery {
     }
 
     private void emit(RedisReplicaSet set, Reason reason, String message) {
-        cluster.events().emit(SetReference.of(set), reason, message);
+        env.events().emit(SetReference.of(set), reason, message);
     }
 
     private static String names(List<Pod> pods) {

@@ -179,7 +179,7 @@ final class SetSecrets implements ProfileStore {
     }
 
     private static Optional<RuntimeConfig> profileIn(RedisReplicaSet owner, Secret secret) {
-        ChildObjects.refuseForeign(secret, owner.getMetadata().getUid());
+        OwnerChecks.refuseForeign(secret, owner.getMetadata().getUid());
         return NodeSecret.password(secret, NodeSecret.PROFILE_KEY).flatMap(text -> ProfileText.read(text + "\n"));
     }
 

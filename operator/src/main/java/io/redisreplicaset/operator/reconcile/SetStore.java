@@ -34,7 +34,7 @@ final class SetStore {
                 .get();
         if (set == null || !reference.uid().equals(set.getMetadata().getUid())) {
             isGone = true;
-            throw new IllegalStateException("the set is gone");
+            throw new IllegalStateException("the RedisReplicaSet was deleted");
         }
         isGone = set.isMarkedForDeletion();
         return set;
@@ -45,18 +45,7 @@ final class SetStore {
         return isGone;
     }
 
-    /// Checks with an uncached read that the set still exists. Call before adopting an object: the set may just
-    /// have been deleted with `--cascade=orphan`, and the garbage collector would then delete the adopted object.
-    ///
-    /// @throws IllegalStateException if the set is gone or being deleted
-    static void requireLive(KubernetesClient client, RedisReplicaSet cached) {
-        RedisReplicaSet live = client.resource(cached).get();
-        if (live == null
-                || live.isMarkedForDeletion()
-                || !live.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
-            throw new IllegalStateException("the set is gone");
-        }
-    }
+
 
     /// Replaces the status if the resource is unchanged since it was read.
     ///

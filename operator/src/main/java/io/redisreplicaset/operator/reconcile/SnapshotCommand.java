@@ -25,7 +25,7 @@ final class SnapshotCommand {
     static final String ANNOTATION = RedisReplicaSet.GROUP + "/volume-snapshot";
 
     private final SetReference reference;
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final PvcReconciler pvcs;
     private final SetRuntime runtime;
     private final AnnotationCommands commands;
     private final Runnable wake;
@@ -44,12 +44,12 @@ final class SnapshotCommand {
 
     SnapshotCommand(
             SetReference reference,
-            ReconcileContext cluster,
+            OperatorEnvironment env, PvcReconciler pvcs,
             SetRuntime runtime,
             AnnotationCommands commands,
             Runnable wake) {
         this.reference = reference;
-        this.cluster = cluster;
+        this.env = env; this.pvcs = pvcs;
         this.runtime = runtime;
         this.commands = commands;
         this.wake = wake;
@@ -84,7 +84,7 @@ final class SnapshotCommand {
                 take(set, name, node);
                 emitEvent(Reason.VOLUME_SNAPSHOT_CREATED, name, "the node saved its data, and the snapshot was requested from the CSI driver", node);
             } catch (IOException | RuntimeException failed) {
-                emitEvent(Reason.VOLUME_SNAPSHOT_FAILED, name, ChildObjects.messageOf(failed), node);
+                emitEvent(Reason.VOLUME_SNAPSHOT_FAILED, name, ApiErrors.messageOf(failed), node);
             } catch (InterruptedException cancelled) {
                 return;
             }
@@ -98,17 +98,17 @@ final class SnapshotCommand {
             throw new IllegalStateException("the set has no volumes, because spec.persistence.enabled is false");
         }
         SnapshotStore store =
-                new SnapshotStore(cluster.client(), set.getMetadata().getNamespace());
-        PvcName source = cluster.claims().of(set).current(SetIntent.ordinalOf(node.name()));
+                new SnapshotStore(env.client(), set.getMetadata().getNamespace());
+        PvcName source = pvcs.of(set).current(SetIntent.ordinalOf(node.name()));
         GenericKubernetesResource snapshot = VolumeSnapshots.of(set, name, source);
         store.dryRunCreate(snapshot);
-        NodeSave.of(runtime, node.name(), node.address().orElseThrow(), cluster.steadyClock());
+        NodeSave.of(runtime, node.name(), node.address().orElseThrow(), env.steadyClock());
         store.create(snapshot);
-        cluster.metrics().wrote("volumesnapshot");
+        env.metrics().wrote("volumesnapshot");
     }
 
     private void emitEvent(Reason reason, String name, String words, ObservedNode node) {
-        cluster.events()
+        env.events()
                 .emit(
                         reference,
                         reason,

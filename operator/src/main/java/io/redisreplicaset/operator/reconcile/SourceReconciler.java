@@ -41,9 +41,9 @@ final class SourceReconciler {
 
     private record Reading(SourceSpec source, SourceAccess access, Instant at) {}
 
-    SourceReconciler(SetRuntime runtime, ReconcileContext cluster) {
-        this.secrets = new NamedSecrets(cluster.client(), cluster.metrics());
-        this.clock = cluster.steadyClock();
+    SourceReconciler(SetRuntime runtime, OperatorEnvironment env) {
+        this.secrets = new NamedSecrets(env.client(), env.metrics());
+        this.clock = env.steadyClock();
         this.keeper = new SourceSync(runtime, clock);
     }
 

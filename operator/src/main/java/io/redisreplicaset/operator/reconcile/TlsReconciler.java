@@ -38,16 +38,16 @@ final class TlsReconciler {
 
     private static final Duration REREAD_INVALID_AFTER = Duration.ofSeconds(5);
 
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final SetPods setPods;
     private final TlsSecrets secrets;
 
     private RedisReplicaSet readFor;
     private Instant rereadAt = Instant.MIN;
     private Optional<TlsReport> report = Optional.empty();
 
-    TlsReconciler(RedisReplicaSet set, ReconcileContext cluster) {
-        this.cluster = cluster;
-        this.secrets = new TlsSecrets(new NamedSecrets(cluster.client(), cluster.metrics()));
+    TlsReconciler(RedisReplicaSet set, OperatorEnvironment env, SetPods setPods) {
+        this.env = env; this.setPods = setPods;
+        this.secrets = new TlsSecrets(new NamedSecrets(env.client(), env.metrics()));
         this.readFor = set;
     }
 
@@ -60,7 +60,7 @@ final class TlsReconciler {
     /// plaintext.
     Optional<SSLContext> contextFor(RedisReplicaSet set, String node) {
         return secrets.context()
-                .filter(_ -> cluster.pods()
+                .filter(_ -> setPods
                         .of(set, node)
                         .filter(pod -> TlsSetup.of(pod).mode().compareTo(TlsMode.PREFERRED) >= 0)
                         .isPresent());
@@ -69,7 +69,7 @@ final class TlsReconciler {
     /// Whether a data node is reached by TLS, and its certificate has not been read yet.
     boolean lacksContext(RedisReplicaSet set) {
         return secrets.context().isEmpty()
-                && cluster.pods().of(set).stream()
+                && setPods.of(set).stream()
                         .anyMatch(pod -> TlsSetup.of(pod).mode().compareTo(TlsMode.PREFERRED) >= 0);
     }
 
@@ -87,13 +87,13 @@ final class TlsReconciler {
 
     /// Rereads the Secrets if due, or if the spec or an annotation has changed. Never fails the reconcile.
     void refresh(RedisReplicaSet set) {
-        Instant now = cluster.steadyClock().instant();
+        Instant now = env.steadyClock().instant();
         if (!isInUse(set) || (rereadAt.isAfter(now) && !ReconcilePredicate.isChange(set, readFor))) {
             return;
         }
         boolean isShownToNodes = Stream.concat(Stream.of(TlsSetup.wantedBy(set.getSpec())), present(set).stream())
                 .anyMatch(setup -> setup.clientAuth() != ClientAuth.NONE);
-        secrets.read(set, isShownToNodes, cluster.wallClock().instant());
+        secrets.read(set, isShownToNodes, env.wallClock().instant());
         readFor = set;
         rereadAt = now.plus(secrets.isUsable() ? REREAD_AFTER : REREAD_INVALID_AFTER);
     }
@@ -117,13 +117,13 @@ final class TlsReconciler {
                     waiting,
                     TlsSetup.wantedBy(set.getSpec()),
                     present(set),
-                    cluster.wallClock().instant());
+                    env.wallClock().instant());
             if (!report.equals(Optional.of(next))) {
-                next.warning().ifPresent(reason -> cluster.events().emit(SetReference.of(set), reason, next.message()));
+                next.warning().ifPresent(reason -> env.events().emit(SetReference.of(set), reason, next.message()));
             }
             report = Optional.of(next);
         }
-        cluster.metrics()
+        env.metrics()
                 .certificateExpiry(
                         SetReference.of(set),
                         report.flatMap(_ -> secrets.deployed()).map(Credentials::notAfter));
@@ -131,7 +131,7 @@ final class TlsReconciler {
 
     /// @return the reason why the certificate rollover is waiting, if it is
     private Optional<String> rollOver(RedisReplicaSet set, ClusterView view) {
-        List<Pod> pods = cluster.pods().of(set).stream()
+        List<Pod> pods = setPods.of(set).stream()
                 .filter(pod -> TlsSetup.of(pod).hasTls())
                 .toList();
         Map<String, Optional<NodeStatus.Certificates>> nodes = new HashMap<>();
@@ -143,7 +143,7 @@ final class TlsReconciler {
         }
         // The loop terminates: a rollover reaches the desired certificates in at most three steps.
         while (secrets.deployed().isPresent() && secrets.wanted().isPresent()) {
-            Instant now = cluster.wallClock().instant();
+            Instant now = env.wallClock().instant();
             switch (new Rollover(secrets.deployed().get(), secrets.wanted().get(), nodes, now).next()) {
                 case Rollover.Step.Deploy step -> deploy(set, step, pods);
                 case Rollover.Step.Wait(String why) -> {
@@ -160,11 +160,11 @@ final class TlsReconciler {
     private void deploy(RedisReplicaSet set, Rollover.Step.Deploy step, List<Pod> pods) {
         try {
             String version = secrets.deploy(set, step.next());
-            cluster.events().emit(SetReference.of(set), Reason.CERTIFICATE_RENEWED, step.what());
-            pods.forEach(pod -> cluster.pods().relabel(pod, Map.of(), Map.of(TlsSecret.VERSION_ANNOTATION, version)));
+            env.events().emit(SetReference.of(set), Reason.CERTIFICATE_RENEWED, step.what());
+            pods.forEach(pod -> setPods.relabel(pod, Map.of(), Map.of(TlsSecret.VERSION_ANNOTATION, version)));
         } catch (KubernetesClientException | IllegalStateException failed) {
             secrets.refuse(failed);
-            rereadAt = cluster.steadyClock().instant().plus(REREAD_INVALID_AFTER);
+            rereadAt = env.steadyClock().instant().plus(REREAD_INVALID_AFTER);
         }
     }
 
@@ -190,7 +190,7 @@ final class TlsReconciler {
         secrets.deployed()
                 .ifPresent(files -> builder.tls(new TlsStatus(mode, Pem.fingerprint(files.leaf()), files.notAfter())));
         report.ifPresent(known -> builder.condition(
-                known.condition(cluster.wallClock().instant(), set.getMetadata().getGeneration())));
+                known.condition(env.wallClock().instant(), set.getMetadata().getGeneration())));
         return builder.build();
     }
 
@@ -199,6 +199,6 @@ final class TlsReconciler {
     }
 
     private List<TlsSetup> present(RedisReplicaSet set) {
-        return TlsSetup.present(cluster.pods().of(set), set.getStatus(), secrets.isUsable());
+        return TlsSetup.present(setPods.of(set), set.getStatus(), secrets.isUsable());
     }
 }

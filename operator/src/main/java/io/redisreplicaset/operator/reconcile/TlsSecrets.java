@@ -69,7 +69,7 @@ final class TlsSecrets {
         String name = Names.nodesTlsSecret(set.getMetadata().getName());
         Secret found = secrets.read(set, name);
         if (found != null) {
-            ChildObjects.refuseForeign(found, set.getMetadata().getUid());
+            OwnerChecks.refuseForeign(found, set.getMetadata().getUid());
             try {
                 identity.compareAndSet(before, identityOf(Credentials.read(name, TlsSecret.files(found)), before));
             } catch (InvalidTlsSecretException broken) {
@@ -193,7 +193,7 @@ final class TlsSecrets {
     private @Nullable Secret own(RedisReplicaSet set, String name) {
         Secret secret = secrets.readGenerated(set, name);
         if (secret != null) {
-            ChildObjects.refuseForeign(secret, set.getMetadata().getUid());
+            OwnerChecks.refuseForeign(secret, set.getMetadata().getUid());
         }
         return secret;
     }

@@ -14,12 +14,12 @@ import java.util.Optional;
 
 /// Expands and repairs the PVCs of one replica set, following its [VolumePlan]. Confined to the reconcile thread.
 final class VolumeExpansionReconciler {
-    private final ReconcileContext cluster;
+    private final OperatorEnvironment env; private final SetPods setPods; private final PvcReconciler pvcReconciler;
     private Optional<VolumePlan> plan = Optional.empty();
     private List<VolumePlan.Finding> reported = List.of();
 
-    VolumeExpansionReconciler(ReconcileContext cluster) {
-        this.cluster = cluster;
+    VolumeExpansionReconciler(OperatorEnvironment env, SetPods setPods, PvcReconciler pvcReconciler) {
+        this.env = env; this.setPods = setPods; this.pvcReconciler = pvcReconciler;
     }
 
     /// Recomputes the volume expansion plan from the observed state.
@@ -30,7 +30,7 @@ final class VolumeExpansionReconciler {
             return status;
         }
         VolumePlan seen =
-                new VolumePlan(set.getSpec().persistence(), cluster.claims().volumes(set, view));
+                new VolumePlan(set.getSpec().persistence(), pvcReconciler.volumes(set, view));
         plan = Optional.of(seen);
         return status.toBuilder()
                 .condition(seen.condition(view.now(), set.getMetadata().getGeneration()))
@@ -41,21 +41,21 @@ final class VolumeExpansionReconciler {
     ///
     /// @return an error message for each write that the API server rejected
     List<String> reconcile(RedisReplicaSet set) {
-        List<String> refusals = cluster.claims().reconcile(set);
-        MemberPvcs pvcs = cluster.claims().of(set);
-        PvcRepairs.of(set, pvcs, cluster.pods().of(set)).forEach(repair -> execute(set, pvcs, repair));
+        List<String> refusals = pvcReconciler.reconcile(set);
+        MemberPvcs pvcs = pvcReconciler.of(set);
+        PvcRepairs.of(set, pvcs, setPods.of(set)).forEach(repair -> execute(set, pvcs, repair));
         return refusals;
     }
 
     private void execute(RedisReplicaSet set, MemberPvcs pvcs, PvcRepairs.Repair repair) {
         switch (repair) {
             case PvcRepairs.Repair.CreatePvc(PvcName name) -> {
-                if (cluster.claims().create(set, name, pvcs)) {
+                if (pvcReconciler.create(set, name, pvcs)) {
                     record(set, Reason.VOLUME_RECREATED, "PVC " + name + " was missing, and is created again");
                 }
             }
             case PvcRepairs.Repair.DeletePvc(PersistentVolumeClaim pvc) -> {
-                if (cluster.claims().deleteUnchanged(pvc)) {
+                if (pvcReconciler.deleteUnchanged(pvc)) {
                     record(
                             set,
                             Reason.VOLUME_RECREATED,
@@ -64,7 +64,7 @@ final class VolumeExpansionReconciler {
                 }
             }
             case PvcRepairs.Repair.DeletePod(Pod pod, String pvc) -> {
-                cluster.pods().delete(pod);
+                setPods.delete(pod);
                 record(
                         set,
                         Reason.NODE_DELETED,
@@ -75,7 +75,7 @@ final class VolumeExpansionReconciler {
     }
 
     private void record(RedisReplicaSet set, Reason reason, String message) {
-        cluster.events().emit(SetReference.of(set), reason, message);
+        env.events().emit(SetReference.of(set), reason, message);
     }
 
     /// Emits new volume warnings, and requests the next planned PVC expansion.
@@ -88,7 +88,7 @@ final class VolumeExpansionReconciler {
                 .forEach(warning -> record(set, warning.reason(), warning.message()));
         reported = warnings;
         return plan.flatMap(VolumePlan::next)
-                .map(growth -> cluster.claims().grow(set, growth))
+                .map(growth -> pvcReconciler.grow(set, growth))
                 .orElse(List.of());
     }
 }

@@ -48,7 +48,7 @@ final class WatchedSet implements AutoCloseable {
         this.secrets = new SetSecrets(set, cluster.client(), cluster.steadyClock(), cluster.metrics());
         this.commands = new AnnotationCommands(cluster.client(), cluster.events(), cluster.metrics());
         this.runtime = new KubernetesSetRuntime(set, cluster, secrets, commands, wake);
-        this.snapshots = new SnapshotCommand(reference, cluster, runtime, commands, wake);
+        this.snapshots = new SnapshotCommand(reference, cluster.env(), cluster.claims(), runtime, commands, wake);
         this.credentials = new CredentialPrefetch(secrets, runtime.tls(), cluster.steadyClock(), wake);
         this.guard = new FailoverGuard(reference, this::checkForFailover);
     }

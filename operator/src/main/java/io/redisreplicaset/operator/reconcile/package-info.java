@@ -76,6 +76,8 @@
 /// | `AnnotationCommands`, `SwitchoverCommand` | one-shot command annotations; the switchover annotation |
 /// | `SetEventSources`, `PodEventSource` | the informers for secondary resources; the pod informer |
 /// | `ReconcilePredicate` | which changes to a set trigger a reconcile |
+/// | `OperatorEnvironment` | the Kubernetes client, Event recorder, metrics and clocks |
+/// | `ApiErrors`, `OwnerChecks` | interprets API errors; checks that a set owns an object |
 @NullMarked
 package io.redisreplicaset.operator.reconcile;
 

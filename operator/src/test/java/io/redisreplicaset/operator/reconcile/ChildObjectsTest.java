@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 final class ChildObjectsTest {
     @Test
     void a_dead_webhook_is_a_refusal_that_lasts_and_a_conflict_is_not() {
-        assertThat(ChildObjects.isLasting(new KubernetesClientException("failed calling webhook", 500, null)))
+        assertThat(ApiErrors.isLasting(new KubernetesClientException("failed calling webhook", 500, null)))
                 .isTrue();
-        assertThat(ChildObjects.isLasting(new KubernetesClientException("conflict", 409, null)))
+        assertThat(ApiErrors.isLasting(new KubernetesClientException("conflict", 409, null)))
                 .isFalse();
     }
 }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Dataset;
 import io.redisreplicaset.datanode.engine.Environment;
 import io.redisreplicaset.datanode.engine.AofBuffer;
@@ -303,7 +304,7 @@ final class AofRewrites {
         }
     }
 
-    void describe(InfoReport.Lines lines) {
+    void describe(InfoLines lines) {
         lines.add("aof_rewrite_in_progress", isInProgress())
                 .add("aof_rewrite_scheduled", isScheduled())
                 .add("aof_last_rewrite_time_sec", lastSeconds)

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Environment;
 import io.redisreplicaset.datanode.engine.Dataset;
 import io.redisreplicaset.datanode.engine.MemoryLimits;
@@ -245,7 +246,7 @@ public final class AppendOnlyFile implements AppendOnlyControl, EventLoopTask, I
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (!section.equals("persistence")) {
             return;
         }

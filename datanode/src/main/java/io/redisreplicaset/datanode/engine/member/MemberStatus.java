@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.config.Settings;
 import io.redisreplicaset.datanode.engine.LoadProgress;
 import io.redisreplicaset.datanode.engine.Dataset;
@@ -136,8 +137,8 @@ final class MemberStatus {
         }
     }
 
-    /// Lines for INFO, section `replicaset`.
-    static void describe(InfoReport.Lines lines, MembershipStatus status) {
+    /// InfoLines for INFO, section `replicaset`.
+    static void describe(InfoLines lines, MembershipStatus status) {
         lines.add("set_id", status.setId())
                 .add("node_id", status.nodeId())
                 .add("node_name", status.name())

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Environment;
 import io.redisreplicaset.datanode.engine.ClientState;
 import io.redisreplicaset.datanode.engine.Dataset;
@@ -208,7 +209,7 @@ public final class ReplicaSetMember implements DataGate, EventLoopTask, InfoSour
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("replicaset")) {
             status().ifPresent(status -> MemberStatus.describe(lines, status));
             LinkReport link = machine.ports().replication().link();

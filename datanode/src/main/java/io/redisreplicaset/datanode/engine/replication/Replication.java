@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Environment;
 import io.redisreplicaset.datanode.engine.Dataset;
 import io.redisreplicaset.datanode.command.ClientRegistry;
@@ -449,7 +450,7 @@ public final class Replication
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("replication")) {
             info().describe(lines);
         }

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.replication;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Clock;
 
 import io.redisreplicaset.datanode.config.Directives;
@@ -58,7 +59,7 @@ final class ReplicationInfo {
         return sourceLink.orElse(follower);
     }
 
-    void describe(InfoReport.Lines lines) {
+    void describe(InfoLines lines) {
         long now = clock.nanos();
         boolean isMaster = this.isMaster.getAsBoolean();
         lines.add("role", isMaster ? "master" : "slave");
@@ -74,7 +75,7 @@ final class ReplicationInfo {
         history(lines);
     }
 
-    private void upstream(InfoReport.Lines lines, long nowNanos) {
+    private void upstream(InfoLines lines, long nowNanos) {
         UpstreamLink link = shown().link();
         lines.add("master_host", link.host())
                 .add("master_port", link.port())
@@ -99,7 +100,7 @@ final class ReplicationInfo {
         return (nowNanos - link.lastReceivedNanos()) / NANOS_PER_SECOND;
     }
 
-    private void transfer(InfoReport.Lines lines, long lastIoSecondsAgo) {
+    private void transfer(InfoLines lines, long lastIoSecondsAgo) {
         SnapshotReader snapshot = shown().snapshot();
         long total = snapshot == null ? 0 : snapshot.bytesExpected();
         long read = snapshot == null ? 0 : snapshot.bytesRead();
@@ -110,7 +111,7 @@ final class ReplicationInfo {
                 .add("master_sync_last_io_seconds_ago", lastIoSecondsAgo);
     }
 
-    private void replicas(InfoReport.Lines lines, long nowNanos) {
+    private void replicas(InfoLines lines, long nowNanos) {
         int number = 0;
         for (ReplicaPeer peer : roster.attached()) {
             ReplicaSession session = peer.attachedSession();
@@ -122,7 +123,7 @@ final class ReplicationInfo {
         }
     }
 
-    private void history(InfoReport.Lines lines) {
+    private void history(InfoLines lines) {
         ReplicationHistory history = lineage.history();
         Optional<BacklogRange> kept = lineage.stream().range();
         lines.add("master_failover_state", failover.stateWord())

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.shutdown;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.LoadProgress;
 import io.redisreplicaset.datanode.engine.WritePath;
 import io.redisreplicaset.datanode.engine.Environment;
@@ -392,7 +393,7 @@ public final class Shutdown implements ProcessControl, EventLoopTask, InfoSource
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("server") && isWaiting()) {
             long millis = (deadlineNanos - env.clock().nanos()) / 1_000_000;
             lines.add("shutdown_in_milliseconds", Math.max(0, millis));

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Clock;
 import io.redisreplicaset.datanode.engine.DatasetState;
 import io.redisreplicaset.datanode.command.NodeStats;
@@ -25,7 +26,7 @@ final class SnapshotInfo {
     }
 
     /// @param isSaving whether the running snapshot is saved to disk, rather than only sent to replicas
-    void describe(InfoReport.Lines lines, boolean isSaving) {
+    void describe(InfoLines lines, boolean isSaving) {
         SnapshotLoad load = loads.loading();
         boolean isAside = load != null && load.mode().isAside();
         // A load into a temporary keyspace counts as `async_loading` only if the old data is still served.
@@ -46,7 +47,7 @@ final class SnapshotInfo {
         }
     }
 
-    private static void progress(InfoReport.Lines lines, SnapshotScheduler.Progress job) {
+    private static void progress(InfoLines lines, SnapshotScheduler.Progress job) {
         // Peak equals current size: copy-on-write memory only grows until the snapshot ends.
         lines.add("current_cow_peak", job.heldBytes())
                 .add("current_cow_size", job.heldBytes())
@@ -56,7 +57,7 @@ final class SnapshotInfo {
                 .add("current_save_keys_total", job.keys());
     }
 
-    private void loading(InfoReport.Lines lines, SnapshotLoad load) {
+    private void loading(InfoLines lines, SnapshotLoad load) {
         long loaded = load.bytesLoaded();
         long memory = Math.max(0, load.metadata().memoryBytes());
         boolean sizeIsKnown = load.mode().expectedBytes() != SnapshotLoad.Mode.UNKNOWN_SIZE;

@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.InfoLines;
 import io.redisreplicaset.datanode.engine.Environment;
 import io.redisreplicaset.datanode.engine.AofBuffer;
 import io.redisreplicaset.datanode.engine.Diagnostics;
@@ -328,7 +329,7 @@ public final class Snapshots implements SnapshotControl, EventLoopTask, InfoSour
     }
 
     @Override
-    public void describe(String section, InfoReport.Lines lines) {
+    public void describe(String section, InfoLines lines) {
         if (section.equals("persistence")) {
             info.describe(lines, saving != null);
         }

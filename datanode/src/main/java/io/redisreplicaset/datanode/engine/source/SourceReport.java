@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.source;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import io.redisreplicaset.datanode.engine.InfoReport;
 import io.redisreplicaset.datanode.membership.SourceStage;
@@ -45,7 +46,7 @@ public record SourceReport(
     }
 
     /// Adds fields to INFO's `replicaset` section. A replica set that imports from this one reads the first two.
-    public void describe(InfoReport.Lines lines) {
+    public void describe(InfoLines lines) {
         lines.add("source_stage", stage.word())
                 .add("source_settled", isSettled)
                 .add("source_link", link.state())

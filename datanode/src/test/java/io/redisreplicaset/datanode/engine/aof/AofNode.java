@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.aof;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -146,7 +147,7 @@ final class AofNode implements AofHistory, ProcessExit {
 
     List<String> info() {
         StringBuilder text = new StringBuilder();
-        file.describe("persistence", new InfoReport.Lines(text));
+        file.describe("persistence", new InfoLines(text));
         return text.toString().lines().toList();
     }
 

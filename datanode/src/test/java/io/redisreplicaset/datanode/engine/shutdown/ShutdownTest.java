@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.shutdown;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -480,7 +481,7 @@ final class ShutdownTest {
 
     private String serverInfo() {
         StringBuilder text = new StringBuilder();
-        shutdown.describe("server", new InfoReport.Lines(text));
+        shutdown.describe("server", new InfoLines(text));
         return text.toString();
     }
 }

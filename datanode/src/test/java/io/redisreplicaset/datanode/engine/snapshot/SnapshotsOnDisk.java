@@ -1,4 +1,5 @@
 package io.redisreplicaset.datanode.engine.snapshot;
+import io.redisreplicaset.datanode.engine.InfoLines;
 
 import io.redisreplicaset.datanode.config.Directives;
 import io.redisreplicaset.datanode.engine.InfoReport;
@@ -86,7 +87,7 @@ public final class SnapshotsOnDisk {
     /// The lines of `INFO persistence`.
     List<String> info() {
         StringBuilder text = new StringBuilder();
-        snapshots.describe("persistence", new InfoReport.Lines(text));
+        snapshots.describe("persistence", new InfoLines(text));
         return text.toString().lines().toList();
     }
 
