@@ -24,14 +24,14 @@ public final class DiffOperands {
             Invocation in, long members, List<CollectionValue> others, Consumer<Predicate<byte[]>> subtraction) {
         long additions = others.stream().mapToLong(CollectionValue::size).sum();
         if (members * (others.size() - 1) <= additions * LOOKUPS_PER_ADD) {
-            subtraction.accept(member -> anyHas(others, member));
+            subtraction.accept(member -> { in.spend(others.size() + 1L); return anyHas(others, member); });
             return;
         }
         SetValue together = SetValue.create(in.node().keyspace().values());
         try {
             for (CollectionValue other : others) {
                 for (ElementIterator iterator = other.elements(); iterator.next(); ) {
-                    boolean _ = together.add(iterator.element());
+                    in.spend(1); byte[] member = iterator.element(); together.requireRoom(member.length); boolean _ = together.add(member);
                 }
             }
             subtraction.accept(together::contains);

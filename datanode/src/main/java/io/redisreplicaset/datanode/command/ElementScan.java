@@ -53,7 +53,7 @@ public final class ElementScan {
         do {
             cursor = steps.step(value, cursor, (element, shownAfter) -> {
                 met[0]++;
-                if (options.matches(element)) {
+                if (options.matches(in, element)) {
                     reply.bulk(element);
                     for (byte[] more : shownAfter) {
                         reply.bulk(more);

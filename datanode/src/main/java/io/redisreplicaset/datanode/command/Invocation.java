@@ -14,6 +14,7 @@ import io.redisreplicaset.datanode.value.SortedSetValue;
 import io.redisreplicaset.datanode.value.StreamValue;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The execution context of one command: its request, reply, database and recorded changes.
@@ -27,7 +28,7 @@ public final class Invocation {
     private static final Request NO_REQUEST = Request.of(new byte[0][]);
 
     private final ServerContext node;
-    private final KeyLookup lookup;
+    private final KeyLookup lookup; private final ObjLongConsumer<Invocation> timeLimit;
 
     private Client client;
     private CommandSpec spec;
@@ -43,9 +44,10 @@ public final class Invocation {
     private final Changes changes = new Changes();
     private final BitSet secrets = new BitSet();
 
-    public Invocation(ServerContext node, KeyLookup lookup, Client client, CommandSpec spec, RespWriter reply) {
+    /// @param timeLimit receives the steps that commands report to [#spend]
+public Invocation(ServerContext node, KeyLookup lookup, ObjLongConsumer<Invocation> timeLimit, Client client, CommandSpec spec, RespWriter reply) {
         this.node = node;
-        this.lookup = lookup;
+        this.lookup = lookup; this.timeLimit = timeLimit;
         this.client = client;
         this.spec = spec;
         this.reply = reply;
@@ -133,6 +135,12 @@ public final class Invocation {
     public long nowNanos() {
         return nowNanos;
     }
+
+/// Reports work in a loop that may take very long; one step is about one element lookup. Call it only while the
+/// command has changed nothing.
+///
+/// @throws ErrorReply the command has reached the busy timeout of a replica set member
+public void spend(long steps) { timeLimit.accept(this, steps); }
 
     /// Whether the command runs inside EXEC, where it must not block.
     public boolean isInTransaction() {

@@ -55,7 +55,7 @@ public record ScanOptions(
         }
     }
 
-    public boolean matches(byte[] element) {
-        return pattern == null || GlobPattern.matches(pattern.bytes(), element);
+    public boolean matches(Invocation in, byte[] element) {
+        return pattern == null || GlobPattern.matches(pattern.bytes(), element, in::spend);
     }
 }

@@ -38,7 +38,7 @@ final class Dispatcher {
     private final Propagation propagation;
     private final OutputBufferBudget outputRoom;
     private final PauseGate pause;
-    private final Monitors monitors;
+    private final Monitors monitors; private final CommandTimeLimit timeLimit;
     private final Clock clock;
     private final Client serverClient;
     private final MemoryLimits memoryLimits;
@@ -83,8 +83,7 @@ final class Dispatcher {
             Expiry expiry,
             Admission admission,
             PauseGate pause,
-            Monitors monitors,
-            Client serverClient) {
+            Monitors monitors, CommandTimeLimit timeLimit, Client serverClient) { this.timeLimit = timeLimit;
         this.node = node;
         this.lookup = new CommandLookup(node);
         this.failures = new CommandFailures(node);
@@ -104,7 +103,7 @@ final class Dispatcher {
 
     private Invocation newInvocation() {
         CommandSpec placeholder = define(CommandGroup.SERVER, "none", 1, "", "").container().spec();
-        return new Invocation(node, expiry, serverClient, placeholder, new RespWriter(16));
+        return new Invocation(node, expiry, timeLimit::spend, serverClient, placeholder, new RespWriter(16));
     }
 
     /// Begins a burst: a batch of requests received together from one client.
@@ -348,7 +347,7 @@ private void inSeparateBurst(Runnable requests) { Burst interrupted = burst; bur
             if (spec.has(CommandFlag.WRITE) && !hasMemoryFor(request) && !spec.has(CommandFlag.FREES_MEMORY)) {
                 throw ErrorReply.memoryRefused();
             }
-            run(handler, in, reply);
+            if (in.equals(burst.nested) && spec.has(CommandFlag.READONLY)) { timeLimit.beforeQueuedRead(in); } run(handler, in, reply);
         } catch (ErrorReply failed) {
             // Side effects from before the failure, such as deleting an expired key, remain.
             failures.fail(in, replyMark, failed.text());

@@ -93,7 +93,7 @@ public final class Engine {
                         () -> appliesUpstream || core.dataset().loadProgress().isUnderWay());
         Admission admission = new Admission(ports.state(), core.dataset().loadProgress(), writePath, memoryLimits, clientState.access(), eviction::evictIfNeeded);
         this.node = new EngineNode(core, commands, ports, this::control, this::scripts);
-        this.dispatcher = new Dispatcher(env.clock(), writePath.propagation(), memoryLimits, node, expiry, admission, pause, monitors, serverClient);
+        CommandTimeLimit timeLimit = new CommandTimeLimit(env, diagnostics.busy(), ports.membership().isMember()); this.dispatcher = new Dispatcher(env.clock(), writePath.propagation(), memoryLimits, node, expiry, admission, pause, monitors, timeLimit, serverClient);
         this.scriptYield = dispatcher.scriptYield(); this.parked = new ParkedClients(env.clock(), diagnostics.stats(), writePath.replyGate(), memoryLimits, ports, pause, admission, new ServiceOfParked(), unblocked);
         this.blocked = new BlockedClients(diagnostics.stats(), core.dataset().keyspace(), writePath, memoryLimits, clientState, dispatcher, parked, unblocked);
         this.clientHandoff = new ClientHandoff(env.clock(), env.log(), writePath, clientState, node);

@@ -105,6 +105,7 @@
 /// | [InstantaneousMetrics], [CpuTime], `EventLoopTimer` | rates, CPU time and the longest iteration, for INFO |
 /// | `ResidentMemory` | the process's RSS, for INFO |
 /// | [InfoLines] | the lines of one INFO section |
+/// | `CommandTimeLimit` | kills a slow command before it causes a failover |
 @NullMarked
 package io.redisreplicaset.datanode.engine;
 

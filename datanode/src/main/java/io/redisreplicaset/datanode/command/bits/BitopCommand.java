@@ -24,7 +24,10 @@ final class BitopCommand {
     /// Longer results are computed in chunks of this size, so that they are never entirely on the heap.
     private static final int PART_BYTES = ChunkedStringBuilder.MIN_BYTES - 1;
 
-    private BitopCommand() {}
+    /// Combining this many bytes takes about as long as looking up one element.
+private static final int BYTES_PER_STEP = 256;
+
+private BitopCommand() {}
 
     private enum Operation {
         AND,
@@ -91,22 +94,20 @@ final class BitopCommand {
 
     private static void store(Invocation in, Mixer mixer, int length) {
         if (length < ChunkedStringBuilder.MIN_BYTES) {
-            mixer.mix(0, length);
+            mixer.mix(in, 0, length);
             in.lookupWrite(2);
             in.setEdited(2, mixer.result, length, StoredKey.NO_EXPIRY);
             return;
         }
         ChunkedStringBuilder result = in.database().strings().beginChunked(length);
-        for (int from = 0; from < length; ) {
+        try { for (int from = 0; from < length; ) {
             int count = Math.min(PART_BYTES, length - from);
-            mixer.mix(from, count);
+            mixer.mix(in, from, count);
             result.add(mixer.result, 0, count);
             from += count;
         }
         in.lookupWrite(2);
-        try {
-            in.set(2, result);
-        } catch (MemoryRefusedException refused) {
+        in.set(2, result); } catch (MemoryRefusedException | ErrorReply refused) {
             result.discard();
             throw refused;
         }
@@ -128,10 +129,10 @@ final class BitopCommand {
             this.next = new byte[partBytes];
         }
 
-        void mix(int from, int count) {
+        void mix(Invocation in, int from, int count) {
             read(sources.getFirst(), from, count, result);
             for (int i = 1; i < sources.size(); i++) {
-                read(sources.get(i), from, count, next);
+                in.spend(count / BYTES_PER_STEP); read(sources.get(i), from, count, next);
                 combineNext(count);
             }
             if (operation == Operation.NOT || (operation == Operation.AND && isAnyMissing)) {

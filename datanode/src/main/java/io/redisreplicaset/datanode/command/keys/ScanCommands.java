@@ -64,7 +64,7 @@ final class ScanCommands {
             } else if (options.type() == null
                     || Objects.equals(options.type(), key.encoding().type())) {
                 byte[] name = key.bytes();
-                if (options.matches(name)) {
+                if (options.matches(in, name)) {
                     in.reply().bulk(name);
                     replied++;
                     bytes += KEY_BYTES + name.length;
@@ -83,7 +83,7 @@ final class ScanCommands {
             cursor = in.database().scan(cursor, key -> {
                 if (!key.isExpired(in.nowMillis())) {
                     byte[] bytes = key.bytes();
-                    if (GlobPattern.matches(pattern, bytes)) {
+                    if (GlobPattern.matches(pattern, bytes, in::spend)) {
                         in.reply().bulk(bytes);
                         count[0]++;
                     }

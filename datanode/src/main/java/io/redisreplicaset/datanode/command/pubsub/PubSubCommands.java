@@ -249,7 +249,7 @@ public final class PubSubCommands {
         if (in.count() == 3) {
             byte[] pattern = in.bytes(2);
             found = all.stream()
-                    .filter(channel -> GlobPattern.matches(pattern, channel.bytes()))
+                    .filter(channel -> GlobPattern.matches(pattern, channel.bytes(), in::spend))
                     .toList();
         }
         in.reply().array(found.size());

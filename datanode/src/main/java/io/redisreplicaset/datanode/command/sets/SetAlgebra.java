@@ -31,8 +31,7 @@ final class SetAlgebra {
     /// costs O(members * sets), so larger unions use a temporary set.
     private static final int FEW_SETS = 4;
 
-    private static final Operation INTERSECTION =
-            (Invocation _, List<@Nullable SetValue> sets, Predicate<byte[]> found) -> intersect(sets, found);
+    
 
     private SetAlgebra() {}
 
@@ -51,7 +50,7 @@ final class SetAlgebra {
                 .hints("nondeterministic_output_order")
                 .flags(READONLY)
                 .keys(1, -1, KeyUse.READS)
-                .runs(replying(INTERSECTION)));
+                .runs(replying(SetAlgebra::intersect)));
         table.add(define(CommandGroup.SET, 
                         "sinterstore",
                         -3,
@@ -62,7 +61,7 @@ final class SetAlgebra {
                 .flags(WRITE, DENYOOM)
                 .key(KeyUse.UPDATES)
                 .keys(2, -1, KeyUse.READS)
-                .runs(storing(INTERSECTION)));
+                .runs(storing(SetAlgebra::intersect)));
         table.add(define(CommandGroup.SET, "sunion", -2, "1.0.0", "Returns the members that are in any of the sets.")
                 .arguments("key...")
                 .complexity("O(N)")
@@ -143,7 +142,7 @@ final class SetAlgebra {
                 boolean _ = result.add(member);
                 return true;
             });
-        } catch (MemoryRefusedException refused) {
+        } catch (MemoryRefusedException | ErrorReply refused) {
             result.discard();
             throw refused;
         }
@@ -152,7 +151,7 @@ final class SetAlgebra {
         in.reply().integer(size);
     }
 
-    private static void intersect(List<@Nullable SetValue> sets, Predicate<byte[]> found) {
+    private static void intersect(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found) {
         if (sets.stream().anyMatch(Objects::isNull)) {
             return;
         }
@@ -162,7 +161,7 @@ final class SetAlgebra {
         List<SetValue> others = all.subList(1, all.size());
         ElementIterator iterator = all.getFirst().elements();
         while (iterator.next()) {
-            byte[] member = iterator.element();
+            in.spend(all.size()); byte[] member = iterator.element();
             if (others.stream().allMatch(set -> set.contains(member)) && !found.test(member)) {
                 return;
             }
@@ -171,7 +170,7 @@ final class SetAlgebra {
 
     private static void unite(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found) {
         if (sets.size() <= FEW_SETS) {
-            uniteFew(sets, found);
+            uniteFew(in, sets, found);
             return;
         }
         SetValue seen = SetValue.create(in.node().keyspace().values());
@@ -179,7 +178,7 @@ final class SetAlgebra {
             for (SetValue set : sets) {
                 if (set != null) {
                     set.forEach(member -> {
-                        boolean _ = seen.add(member) && found.test(member);
+                        in.spend(1); seen.requireRoom(member.length); boolean _ = seen.add(member) && found.test(member);
                     });
                 }
             }
@@ -188,13 +187,13 @@ final class SetAlgebra {
         }
     }
 
-    private static void uniteFew(List<@Nullable SetValue> sets, Predicate<byte[]> found) {
+    private static void uniteFew(Invocation in, List<@Nullable SetValue> sets, Predicate<byte[]> found) {
         for (int i = 0; i < sets.size(); i++) {
             SetValue set = sets.get(i);
             if (set != null) {
                 List<@Nullable SetValue> before = sets.subList(0, i);
                 set.forEach(member -> {
-                    if (isInNone(before, member)) {
+                    in.spend(sets.size()); if (isInNone(before, member)) {
                         boolean _ = found.test(member);
                     }
                 });
@@ -245,7 +244,7 @@ final class SetAlgebra {
         }
         long max = limit == 0 ? Long.MAX_VALUE : limit;
         long[] count = {0};
-        intersect(sets(in, 2, end), _ -> ++count[0] < max);
+        intersect(in, sets(in, 2, end), _ -> ++count[0] < max);
         in.reply().integer(count[0]);
     }
 }

@@ -236,21 +236,21 @@ final class SortedSetAlgebra {
         SortedSetValue result = SortedSetValue.create(in.node().keyspace().values());
         try {
             switch (operation) {
-                case UNION -> unite(options, result);
-                case INTER -> intersect(options, Long.MAX_VALUE, result::put);
+                case UNION -> unite(in, options, result);
+                case INTER -> intersect(in, options, Long.MAX_VALUE, (member, score) -> add(result, member, score));
                 case DIFF -> subtract(in, options, result);
             }
-        } catch (MemoryRefusedException refused) {
+        } catch (MemoryRefusedException | ErrorReply refused) {
             result.discard();
             throw refused;
         }
         return result;
     }
 
-    private static void unite(Options options, SortedSetValue result) {
+    private static void unite(Invocation in, Options options, SortedSetValue result) {
         for (Source source : options.sources) {
             source.forEach((member, score) -> {
-                result.requireRoom(member.length);
+                in.spend(1); result.requireRoom(member.length);
                 double before = result.score(member);
                 result.put(member, Double.isNaN(before) ? score : options.aggregate.applyAsDouble(before, score));
             });
@@ -259,13 +259,13 @@ final class SortedSetAlgebra {
 
     /// @param max stop after this many members
     /// @return the number of members found
-    private static long intersect(Options options, long max, SortedSetValue.Visitor found) {
+    private static long intersect(Invocation in, Options options, long max, SortedSetValue.Visitor found) {
         List<Source> sources = new ArrayList<>(options.sources);
         sources.sort(Comparator.comparingLong(Source::size));
         List<Source> others = sources.subList(1, sources.size());
         long[] count = {0};
         sources.getFirst().forEachWhile(() -> count[0] < max, (member, first) -> {
-            double score = first;
+            in.spend(sources.size()); double score = first;
             for (Source other : others) {
                 double its = other.score(member);
                 if (Double.isNaN(its)) {
@@ -292,10 +292,12 @@ final class SortedSetAlgebra {
                 others,
                 isInOthers -> first.forEach((member, score) -> {
                     if (!isInOthers.test(member)) {
-                        result.put(member, score);
+                        add(result, member, score);
                     }
                 }));
     }
+
+private static void add(SortedSetValue result, byte[] member, double score) { result.requireRoom(member.length); result.put(member, score); }
 
     private static void reply(Invocation in, Operation operation) {
         Options options = parse(in, 1, operation, false);
@@ -333,6 +335,6 @@ final class SortedSetAlgebra {
             sources.add(new Source(source(in, i), 1));
         }
         Options options = new Options(SortedSetAlgebra::sum, false, sources);
-        in.reply().integer(intersect(options, limit == 0 ? Long.MAX_VALUE : limit, (_, _) -> {}));
+        in.reply().integer(intersect(in, options, limit == 0 ? Long.MAX_VALUE : limit, (_, _) -> {}));
     }
 }

@@ -1,4 +1,7 @@
 package io.redisreplicaset.datanode.engine.member;
+import io.redisreplicaset.datanode.keyspace.Keyspace;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,6 +100,37 @@ final class MemberBusyTest {
         clock.advanceMillis(1_100_000);
         assertThat(eval(ENDLESS, "")).startsWith("-ERR Script refused");
     }
+
+private String askSlowly(ClientUnderTest client, String... request) { clock.nanosALook(10 * MILLI); String reply = client.send(request); clock.nanosALook(0); node.settle(); return reply + client.received(); }
+
+@Test void a_slow_pattern_is_killed_before_the_busy_timeout_and_its_retry_at_once() {
+node.promote(1); ClientUnderTest client = node.client(); client.send("SET", "a".repeat(200_000), "1"); node.settle(); client.received();
+String pattern = "*" + "a".repeat(20_000) + "b"; long began = clock.nanos();
+
+assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
+assertThat((clock.nanos() - began) / MILLI).isBetween(28_000L, 29_999L);
+
+began = clock.nanos();
+assertThat(askSlowly(client, "KEYS", pattern)).startsWith("-ERR Command killed");
+assertThat((clock.nanos() - began) / MILLI).isLessThan(1000);
+assertThat(askSlowly(client, "SCAN", "0", "MATCH", pattern)).startsWith("-ERR Command killed");
+assertThat(askSlowly(client, "KEYS", "b*")).doesNotStartWith("-"); }
+
+@ParameterizedTest @ValueSource(strings = {"SINTERSTORE d", "SUNIONSTORE d", "SDIFFSTORE d", "ZINTERSTORE d 300", "ZUNIONSTORE d 300", "ZDIFFSTORE d 300"})
+void a_killed_set_operation_changes_nothing(String command) {
+node.promote(1); for (int i = 0; i < 1000; i++) { node.ask("SADD s m" + i); }
+Keyspace keyspace = node.engine.core.dataset().keyspace(); long usedBytes = keyspace.memory().usedBytes(); ClientUnderTest client = node.client();
+
+clock.nanosALook(1000 * MILLI); String reply = client.send(command + " s".repeat(300)); clock.nanosALook(0); node.settle();
+while (keyspace.hasPendingLazyFree()) { node.engine.turn(); }
+
+assertThat(reply + client.received()).startsWith("-ERR Command killed");
+assertThat(keyspace.size()).isOne(); assertThat(keyspace.memory().usedBytes()).isEqualTo(usedBytes); }
+
+@Test void the_reads_of_a_long_transaction_end_at_the_busy_timeout() {
+node.promote(1); ClientUnderTest client = node.client(); client.send("MULTI"); for (int i = 0; i < 4000; i++) { client.send("DBSIZE"); }
+
+assertThat(askSlowly(client, "EXEC")).contains(":0", "-ERR Command killed"); }
 
     @Test
     void an_endless_script_late_in_a_retried_transaction_is_refused_after_its_second_kill() {
