@@ -1,4 +1,5 @@
 package io.redisreplicaset.operator.placement;
+import io.redisreplicaset.operator.topology.RolloutGates;
 
 import io.redisreplicaset.operator.api.NodeFailureSpec;
 import io.redisreplicaset.operator.topology.ClusterView;
@@ -18,7 +19,8 @@ import java.util.Optional;
 ///
 /// - Kubernetes reports the node as not ready, and neither the operator nor another data node can reach the member;
 /// - the member has been unreachable for the time in `spec.nodeFailure`;
-/// - another member is the master of the latest epoch that had one, and so holds every committed write.
+/// - another member is the master of the latest epoch that had one, and so holds every committed write;
+/// - the new pod has not failed its dry run.
 ///
 /// The old process may still be running. That is harmless because the new one has a different disk and therefore a
 /// different voter identity. For the same reason a pod is never restarted on its existing volume until Kubernetes has
@@ -92,7 +94,8 @@ public final class LostMembers {
             String why = ", and is not replaced while no master holds all committed writes. Bring that node back";
             return new Decision.Wait(member, where + why, Optional.empty());
         }
-        Instant due = silentSince.get().plusSeconds(seconds);
+        if (view.intent().upkeep().pace().hold().orElse(null) instanceof RolloutGates.Hold.Refused(String why)) {
+return new Decision.Wait(member, where + ", and is not replaced while its new pod would be refused: " + why, Optional.empty()); } Instant due = silentSince.get().plusSeconds(seconds);
         if (due.isAfter(view.now())) {
             String plan = hasVolume ? ", and is re-created on a new volume" : ", and is replaced";
             return new Decision.Wait(

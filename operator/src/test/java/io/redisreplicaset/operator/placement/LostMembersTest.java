@@ -1,4 +1,6 @@
 package io.redisreplicaset.operator.placement;
+import io.redisreplicaset.operator.topology.RolloutGates;
+import io.redisreplicaset.operator.topology.MaintenanceIntent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,6 +65,11 @@ final class LostMembersTest {
         assertThat(decide(masterless, member, DEFAULTS).message()).contains("not replaced while no master");
         assertThat(decide(staleRecord, member, DEFAULTS).message()).contains("not replaced while no master");
     }
+
+@Test void a_member_is_kept_while_its_new_pod_would_be_refused() { SetSketch set = withSilentReplica(900);
+set.pace = MaintenanceIntent.DEFAULT.withUpdateHeld(new RolloutGates.Hold.Refused("minDomains is invalid")).pace();
+
+assertThat(decide(set, onLostHost(2, Optional.of("data-cache-2")), DEFAULTS)).isInstanceOfSatisfying(Decision.Wait.class, wait -> assertThat(wait.message()).contains("minDomains is invalid")); }
 
     @Test
     void a_wait_of_zero_turns_replacement_off() {
