@@ -102,7 +102,7 @@ public final class MetaQueue {
     /// Times out a write that is taking too long.
     public void tick(long nowNanos) {
         if (isWriting && nowNanos - beganNanos >= WRITE_TIMEOUT_NANOS) {
-            lastError = "the disk does not answer";
+            lastError = "the disk is not responding";
             refusedNumber = newestNumber;
         }
     }

@@ -41,7 +41,7 @@ public final class DataNodeMain {
         // Select JDK logging for Netty, which would otherwise search all jars for three absent logging libraries.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         // Halting is safe: the event loop, the log and the admin port need no cleanup beyond process exit.
-        Thread mainThread = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "owner", STACK_BYTES);
+        Thread mainThread = new Thread(null, () -> Runtime.getRuntime().halt(run(words)), "main-loop", STACK_BYTES);
         mainThread.setUncaughtExceptionHandler((_, fault) -> haltOnError(fault));
         mainThread.start();
         warmUp();

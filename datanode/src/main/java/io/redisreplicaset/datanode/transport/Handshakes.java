@@ -49,7 +49,7 @@ final class Handshakes {
     private final ThreadPoolExecutor linkWorkers = threads("tls-link", 1);
 
     /// A separate handshake worker for proxy connections, so that they do not delay other outgoing connections.
-    private final ThreadPoolExecutor proxyWorkers = threads("tls-passage", 1);
+    private final ThreadPoolExecutor proxyWorkers = threads("tls-proxy", 1);
 
     private final HandshakeQueue queue = new HandshakeQueue(MAX_NEWCOMERS, MAX_SHAKING, MAX_STALLED);
     private final TlsInputBudget inputBudget = new TlsInputBudget(HEAP_BYTES / 8);

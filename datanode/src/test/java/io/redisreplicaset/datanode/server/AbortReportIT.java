@@ -14,7 +14,7 @@ final class AbortReportIT {
             node.signal("ABRT");
 
             assertThat(node.exitCode()).isEqualTo(134);
-            assertThat(node.log()).contains("thread owner", "DataNode.run");
+            assertThat(node.log()).contains("thread main-loop", "DataNode.run");
         }
     }
 }

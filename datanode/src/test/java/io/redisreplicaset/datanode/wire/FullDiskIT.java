@@ -141,8 +141,8 @@ final class FullDiskIT {
             assertThat(set.node(1).status("linkStatus")).isEqualTo("none");
             assertThat(coordinator.readText())
                     .isEqualTo("-DISKERROR Nothing was promised, node.meta could not be written: "
-                            + "the disk does not answer");
-            assertThat(set.node(1).status("diskError")).isEqualTo("the disk does not answer");
+                            + "the disk is not responding");
+            assertThat(set.node(1).status("diskError")).isEqualTo("the disk is not responding");
 
             disks.get(1).thaw();
             set.node(1).await("promisedEpoch", "2");

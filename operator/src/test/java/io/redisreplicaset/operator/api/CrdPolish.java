@@ -45,11 +45,11 @@ final class CrdPolish {
         root.putArray("required").add("spec");
         ObjectNode properties = (ObjectNode) root.get("properties");
         schema((ObjectNode) properties.get("spec"), RedisReplicaSetSpec.class);
-        describe((ObjectNode) properties.get("spec"), "What the user wants.");
+        describe((ObjectNode) properties.get("spec"), "The desired state.");
         anyScalar((ObjectNode) properties.at("/spec/properties/config/additionalProperties"));
         ownedKeys((ArrayNode) properties.at("/spec/x-kubernetes-validations"));
         schema((ObjectNode) properties.get("status"), RedisReplicaSetStatus.class);
-        describe((ObjectNode) properties.get("status"), "What the operator knows and remembers.");
+        describe((ObjectNode) properties.get("status"), "The observed state and the failover record.");
         // Default the status, because kstatus treats an object without one as ready.
         ((ObjectNode) properties.get("status")).putObject("default").put("observedGeneration", 0);
         return crd;
@@ -61,9 +61,9 @@ final class CrdPolish {
         root.put("description", "One backup of a RedisReplicaSet. Deleting it removes no file.");
         root.putArray("required").add("spec");
         schema((ObjectNode) root.at("/properties/spec"), BackupSpec.class);
-        describe((ObjectNode) root.at("/properties/spec"), "What is backed up, and where to.");
+        describe((ObjectNode) root.at("/properties/spec"), "The set to back up, and the destination.");
         schema((ObjectNode) root.at("/properties/status"), BackupStatus.class);
-        describe((ObjectNode) root.at("/properties/status"), "How far the backup is, and where.");
+        describe((ObjectNode) root.at("/properties/status"), "The progress and location of the backup.");
         return crd;
     }
 

@@ -23,7 +23,7 @@ final class OpenTypes {
                     Container.class,
                     Map.of(
                             "name",
-                            "Its name in the pod.",
+                            "The name, unique within the pod.",
                             "image",
                             "What it runs.",
                             "ports",
@@ -31,7 +31,7 @@ final class OpenTypes {
                             "securityContext",
                             "Its rights.",
                             "volumeMounts",
-                            "The volumes that it sees.")),
+                            "The container's volume mounts.")),
             Map.entry(ContainerPort.class, Map.of("containerPort", "The number of the port.", "hostPort", "Refused.")),
             Map.entry(
                     SecurityContext.class,
@@ -45,11 +45,11 @@ final class OpenTypes {
                             "runAsUser",
                             "Must not be 0.",
                             "capabilities",
-                            "What it may do beyond an ordinary process.",
+                            "Linux capabilities to add or drop.",
                             "seccompProfile",
-                            "Which system calls it may make.",
+                            "The seccomp profile.",
                             "appArmorProfile",
-                            "What AppArmor lets it do.",
+                            "The AppArmor profile.",
                             "seLinuxOptions",
                             "Its SELinux label.",
                             "procMount",
@@ -58,17 +58,17 @@ final class OpenTypes {
             Map.entry(SeccompProfile.class, Map.of("type", "Must not be Unconfined.")),
             Map.entry(AppArmorProfile.class, Map.of("type", "Must not be Unconfined.")),
             Map.entry(SELinuxOptions.class, Map.of("type", "Refused.")),
-            Map.entry(Volume.class, Map.of("name", "Its name in the pod.", "hostPath", "Refused.")),
-            Map.entry(HostPathVolumeSource.class, Map.of("path", "A folder of the host.")),
+            Map.entry(Volume.class, Map.of("name", "The name, unique within the pod.", "hostPath", "Refused.")),
+            Map.entry(HostPathVolumeSource.class, Map.of("path", "A directory of the Kubernetes node.")),
             Map.entry(
                     VolumeMount.class,
                     Map.of(
                             "name",
                             "The name of the volume.",
                             "mountPath",
-                            "Where it is seen.",
+                            "The mount path in the container.",
                             "readOnly",
-                            "Whether writing is refused.")),
+                            "Whether the mount is read-only.")),
             Map.entry(EnvVar.class, Map.of("name", "The name of the variable.")));
 
     private static final Set<String> REQUIRED = Set.of("name", "image", "containerPort", "mountPath");

@@ -23,7 +23,7 @@ sealed interface DiskHealth {
     /// @param refusal the unresolved disk error; empty if there is none
     static DiskHealth of(long busyNanos, String refusal) {
         if (busyNanos > SILENT_NANOS) {
-            return new Failing("the disk does not answer");
+            return new Failing("the disk is not responding");
         }
         if (!refusal.isEmpty()) {
             return new Failing(refusal);

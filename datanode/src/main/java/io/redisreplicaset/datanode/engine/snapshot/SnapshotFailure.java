@@ -26,7 +26,7 @@ public record SnapshotFailure(Kind kind, String what, String reason) {
     static final SnapshotFailure SILENT_DISK = new SnapshotFailure(
             Kind.DISK,
             "the disk has not answered for " + SnapshotStallDetector.LIMIT_SECONDS + " s",
-            "the disk does not answer");
+            "the disk is not responding");
 
     static final SnapshotFailure ON_REQUEST =
             new SnapshotFailure(Kind.DISK, "aborted by DEBUG FAIL-SAVE", "a client sent DEBUG FAIL-SAVE");

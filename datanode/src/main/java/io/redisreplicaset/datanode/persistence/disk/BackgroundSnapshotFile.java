@@ -52,7 +52,7 @@ public final class BackgroundSnapshotFile {
         this.listener = listener;
         this.isRefused = !disk.mayBeginFile();
         if (isRefused) {
-            notifyListener(() -> refused("the disk does not answer", "the disk does not answer"));
+            notifyListener(() -> refused("the disk is not responding", "the disk is not responding"));
         } else {
             onDisk(() -> file = disk.create(directory, fileName));
         }

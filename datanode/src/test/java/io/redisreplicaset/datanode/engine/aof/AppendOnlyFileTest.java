@@ -209,7 +209,7 @@ final class AppendOnlyFileTest {
         assertThat(aof.node.engine.upstreamHoldReason()).contains("append-only file");
         assertThat(aof.node.client().send("GET a")).isEqualTo("\"1\"");
         aof.pass(8000);
-        assertThat(aof.client.received()).isEqualTo(REFUSED + "the disk does not answer");
+        assertThat(aof.client.received()).isEqualTo(REFUSED + "the disk is not responding");
         aof.worker.hangs = false;
         aof.settle();
         assertThat(aof.ask("INCR a")).isEqualTo(":2");

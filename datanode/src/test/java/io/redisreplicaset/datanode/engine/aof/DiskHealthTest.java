@@ -12,7 +12,7 @@ final class DiskHealthTest {
         assertThat(DiskHealth.of(LATE_NANOS, "")).isEqualTo(new DiskHealth.Healthy());
         assertThat(DiskHealth.of(LATE_NANOS + 1, "")).isEqualTo(new DiskHealth.Late());
         assertThat(DiskHealth.of(SILENT_NANOS, "")).isEqualTo(new DiskHealth.Late());
-        assertThat(DiskHealth.of(SILENT_NANOS + 1, "")).isEqualTo(new DiskHealth.Failing("the disk does not answer"));
+        assertThat(DiskHealth.of(SILENT_NANOS + 1, "")).isEqualTo(new DiskHealth.Failing("the disk is not responding"));
     }
 
     @Test

@@ -129,7 +129,7 @@ final class MetaWriterTest {
         assertThat(writer.queue().isRefused(first)).isFalse();
         pass(1_000_000);
         assertThat(writer.queue().isRefused(first)).isTrue();
-        assertThat(writer.queue().lastError()).isEqualTo("the disk does not answer");
+        assertThat(writer.queue().lastError()).isEqualTo("the disk is not responding");
 
         long second = write(SECOND);
         pass(0);

@@ -197,7 +197,7 @@ final class SnapshotSchedulerTest {
             node.clock.advanceMillis(1000);
         }
         disk.walks.tick(node.clock.nanos());
-        assertThat(heard).contains("one has none: the disk does not answer");
+        assertThat(heard).contains("one has none: the disk is not responding");
     }
 
     @Test

@@ -115,8 +115,8 @@ final class SnapshotDiskTest {
         BackgroundSnapshotFile last = disk.createInBackground(directory.toString(), "dump.rdb", listener);
         assertThat(worker.waiting()).isLessThan(200);
         runOwner();
-        assertThat(heard).containsExactly("failed: the disk does not answer");
-        assertThat(last.refusal()).isEqualTo("the disk does not answer");
+        assertThat(heard).containsExactly("failed: the disk is not responding");
+        assertThat(last.refusal()).isEqualTo("the disk is not responding");
         runDisk();
         disk.createInBackground(directory.toString(), "dump.rdb", listener).commit();
         runDisk();
